@@ -29,18 +29,14 @@ public final class Joining {
   static final String REMEDY =
       ": run \"keelson rejoin TOKEN@SERVER\", or start the agent with --join=TOKEN@SERVER"
           + " (\"keelson token\" on a server prints the value)";
-  /** After that, a wrong address is more likely than a slow start. A supervisor starts the agent again anyway. */
-  private static final Duration SERVER_START_MAX = Duration.ofSeconds(45);
-
-  /** A controller signs a new token a moment after it is created, or after its own start. */
-  private static final Duration SIGNING_MAX = Duration.ofSeconds(15);
 
   /** A node must start without its cluster too, so addresses that it already has get less time than new ones. */
   private static final Duration KNOWN_ADDRESS_MAX = Duration.ofSeconds(3);
   private static final Duration NEW_ADDRESS_MAX = Duration.ofSeconds(15);
 
   /** On a slow machine, a request times out while its classes are loaded, and would again in a new process. */
-  private static final int ATTEMPTS_MAX = 3;
+  private static final int ATTEMPTS_MAX = 10;
+  private static final Duration RETRY = Duration.ofSeconds(2);
 
   private final Membership membership;
   private final InstantSource clock;
@@ -68,10 +64,9 @@ public final class Joining {
     }
     var given = ticket.orElseThrow(() -> new UserError(problem.get() + REMEDY));
     LOG.info("Joining {}, because {}", String.join(", ", given.servers()), problem.get());
-    ServerWait.await(given.servers(), SERVER_START_MAX, clock);
     DiscoveredCluster cluster;
     try {
-      cluster = ClusterDiscovery.verify(given, clock, SIGNING_MAX);
+      cluster = ServerWait.discover(given, clock);
     } catch (UserError refused) {
       // The token of the first join has usually expired long before the certificate.
       throw membership.kubeconfigs().isEmpty() ? refused
@@ -90,15 +85,17 @@ public final class Joining {
       try {
         membership.join(ticket.servers(), cluster);
         return;
-      } catch (Refusal refused) {
-        throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
-            + "): get a new token with \"keelson token\" on a server", refused);
-      } catch (Unreachable lost) {
-        if (attempt == ATTEMPTS_MAX) {
-          throw new UserError("the connection was lost while joining (" + lost.getMessage()
-              + "): check that server, and start the agent again", lost);
+      } catch (Refusal | Unreachable failed) {
+        if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
+          throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
+              + "): get a new token with \"keelson token\" on a server", refused);
         }
-        LOG.warn("Lost the connection while joining, will retry: {}", lost.getMessage());
+        if (attempt == ATTEMPTS_MAX) {
+          throw new UserError(cluster.server() + " did not process this node's certificate request ("
+              + failed.getMessage() + "): check that server, and start the agent again", failed);
+        }
+        LOG.info("Failed to request this node's certificate; will retry: {}", failed.getMessage());
+        Thread.sleep(RETRY);
       }
     }
   }
@@ -111,7 +108,8 @@ public final class Joining {
   private List<String> compare(JoinTicket ticket) throws IOException, InterruptedException {
     var known = membership.givenServers();
     var added = ticket.servers().stream().filter(server -> !known.contains(server)).toList();
-    var responses = ask(ticket.servers(), added.isEmpty() ? KNOWN_ADDRESS_MAX : NEW_ADDRESS_MAX);
+    var limit = added.isEmpty() ? KNOWN_ADDRESS_MAX : NEW_ADDRESS_MAX;
+    var responses = ask(ticket.servers(), limit);
     if (responses.stream().anyMatch(response -> response.verdict() == Verdict.ACCEPTED)) {
       if (!known.equals(ticket.servers())) {
         LOG.info("Using the addresses of --join from now on: {}", String.join(", ", ticket.servers()));
@@ -121,8 +119,10 @@ public final class Joining {
     }
     var refusing = responses.stream().filter(each -> each.verdict() != Verdict.SILENT).map(Response::server).toList();
     if (refusing.isEmpty()) {
-      LOG.warn("No server in --join responds ({}); will try these and all known servers with the node's credentials",
-          String.join(", ", ticket.servers()));
+      // No warning: this is usual at a boot, and the heartbeats report an outage that lasts.
+      LOG.info("Could not check the servers in --join ({}): {}; will try these and all known servers",
+          String.join(", ", ticket.servers()), responses.size() < ticket.servers().size()
+              ? "timed out after " + limit.toSeconds() + " s" : "none is reachable and ready yet");
       return added;
     }
     return joinAgain(ticket, refusing) ? List.of() : added;

@@ -1,5 +1,9 @@
 package dev.keelson.agent.node.join;
 
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.client.join.ClusterDiscovery;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.client.join.JoinTicket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -9,23 +13,49 @@ import java.time.InstantSource;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/** Waits for a server that is started together with the agent. Only connects: TLS would slow the server's start. */
+/** Waits for a server that is started together with the agent. */
 final class ServerWait {
   private static final Logger LOG = LoggerFactory.getLogger(ServerWait.class);
   private static final Duration PAUSE = Duration.ofMillis(50);
+  /** How long a closed port is tried before the cause is logged. */
+  private static final Duration CLOSED_MAX = Duration.ofSeconds(30);
+  /** A controller signs a new token a moment after it is created, or after its own start. */
+  private static final Duration SIGNING_MAX = Duration.ofSeconds(15);
+  /** After that, a wrong address is more likely than a slow start. */
+  private static final Duration WARN_AFTER = Duration.ofMinutes(5);
   private static final int CONNECT_MILLIS_MAX = 1000;
   private static final int HTTPS_PORT = 443;
 
   private ServerWait() {}
 
-  /** Returns when one of the servers accepts connections, or after the time limit. */
-  static void await(List<String> servers, Duration limit, InstantSource clock) throws InterruptedException {
-    var end = clock.instant().plus(limit);
-    for (int attempt = 0; servers.stream().noneMatch(ServerWait::accepts) && clock.instant().isBefore(end); attempt++) {
-      if (attempt == 0) {
-        LOG.info("Waiting up to {} s for {} to accept connections", limit.toSeconds(), String.join(", ", servers));
+  /**
+   * Returns the ticket's cluster, however long its servers take to start.
+   *
+   * @throws UserError if a server rejects the ticket
+   */
+  static DiscoveredCluster discover(JoinTicket ticket, InstantSource clock) throws InterruptedException {
+    var start = clock.instant();
+    while (true) {
+      awaitPort(ticket.servers(), clock);
+      try {
+        return ClusterDiscovery.verify(ticket, clock, SIGNING_MAX);
+      } catch (UserError failed) {
+        if (!ClusterDiscovery.isUndecided(failed)) {
+          throw failed;
+        }
+        var waited = Duration.between(start, clock.instant());
+        LOG.atLevel(waited.compareTo(WARN_AFTER) < 0 ? Level.INFO : Level.WARN)
+            .log("Still waiting for a server after {} s: {}", waited.toSeconds(), failed.getMessage());
       }
+    }
+  }
+
+  /** Only connects, because TLS would slow the server's start. */
+  private static void awaitPort(List<String> servers, InstantSource clock) throws InterruptedException {
+    var end = clock.instant().plus(CLOSED_MAX);
+    while (servers.stream().noneMatch(ServerWait::accepts) && clock.instant().isBefore(end)) {
       Thread.sleep(PAUSE);
     }
   }

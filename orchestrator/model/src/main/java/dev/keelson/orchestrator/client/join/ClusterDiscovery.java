@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +76,9 @@ public final class ClusterDiscovery {
   private enum Kind {
     /** The server did not answer; the message is only the cause. */
     SILENT,
-    /** May pass, for example while the cluster is starting. */
+    /** The server cannot check any token yet. */
+    NOT_READY,
+    /** The token is unknown, which may pass if it is new. */
     TEMPORARY,
     PERMANENT
   }
@@ -100,6 +103,7 @@ public final class ClusterDiscovery {
 
   private DiscoveredCluster verify(Duration patience) throws InterruptedException {
     var end = clock.instant().plus(patience);
+    boolean checked = false;
     while (true) {
       var failures = new ArrayList<Failure>();
       for (var server : ticket.servers()) {
@@ -108,6 +112,10 @@ public final class ClusterDiscovery {
         } catch (Failure failure) {
           failures.add(failure);
         }
+      }
+      if (!checked && failures.stream().anyMatch(failure -> failure.kind == Kind.TEMPORARY)) {
+        checked = true;
+        end = clock.instant().plus(patience); // a slow start must not use up the time for registering the token
       }
       if (failures.stream().anyMatch(failure -> failure.kind == Kind.PERMANENT) || !clock.instant().isBefore(end)) {
         throw error(failures);
@@ -133,6 +141,11 @@ public final class ClusterDiscovery {
   /** Whether an error of {@link #verify} says that no server has answered at all. */
   public static boolean isUnanswered(UserError error) {
     return error.getCause() instanceof Failure failure && failure.kind == Kind.SILENT;
+  }
+
+  /** Whether an error of {@link #verify} says nothing about the ticket, because no server could check it. */
+  public static boolean isUndecided(UserError error) {
+    return isUnanswered(error) || (error.getCause() instanceof Failure failure && failure.kind == Kind.NOT_READY);
   }
 
   private static UserError error(List<Failure> failures) {
@@ -187,10 +200,11 @@ public final class ClusterDiscovery {
           + " cluster: start that server without --anonymous-auth=false");
     }
     if (status == 403 || status == 404) {
-      throw unknownToken(server);
+      throw new Failure(Kind.NOT_READY, server + " has not published any join token yet: wait until it has started,"
+          + " or run \"" + command() + "\" on a server");
     }
     if (status != 200) {
-      throw new Failure(Kind.TEMPORARY, server + " answers with HTTP status " + status
+      throw new Failure(Kind.NOT_READY, server + " answers with HTTP status " + status
           + ": check that it is the API server's URL, and that \"keelson status\" there reports a healthy cluster");
     }
     try {
@@ -224,12 +238,20 @@ public final class ClusterDiscovery {
         throw unknownToken(server);
       }
     } catch (SSLException untrusted) {
+      if (!isAboutCertificate(untrusted)) { // a busy server may close the connection during the handshake
+        throw silent(server, untrusted);
+      }
       throw new Failure(Kind.PERMANENT, "the certificate of " + server + " is not valid for that URL ("
           + rootCause(untrusted).getMessage() + "): use the address that \"" + command()
           + "\" prints, or start the server with --tls-san=" + URI.create(server).getHost());
     } catch (IOException failed) {
       throw silent(server, failed);
     }
+  }
+
+  private static boolean isAboutCertificate(Throwable failure) {
+    return failure instanceof GeneralSecurityException
+        || (failure.getCause() != null && isAboutCertificate(failure.getCause()));
   }
 
   private Failure unknownToken(String server) {

@@ -40,6 +40,7 @@ final class ClusterDiscoveryTest {
   private final HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final String url = "https://127.0.0.1:" + server.getAddress().getPort();
   private volatile int versionStatus = 200;
+  private volatile int infoStatus = 200;
 
   ClusterDiscoveryTest() throws IOException {}
 
@@ -61,7 +62,8 @@ final class ClusterDiscoveryTest {
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     server.createContext("/", exchange -> {
       credentials.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
-      exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/version") ? versionStatus : 200, 0);
+      exchange.sendResponseHeaders(
+          exchange.getRequestURI().getPath().equals("/version") ? versionStatus : infoStatus, 0);
       exchange.getResponseBody().write(info);
       exchange.close();
     });
@@ -105,5 +107,15 @@ final class ClusterDiscoveryTest {
     versionStatus = 401;
     serve("127.0.0.1");
     assertRefused("expired or is unknown", TOKEN + "@" + url, Duration.ZERO);
+  }
+
+  @Test
+  void a_server_that_is_starting_says_nothing_about_the_token() throws Exception {
+    serve("127.0.0.1");
+    assertFalse(ClusterDiscovery.isUndecided(assertRefused("unknown", "fedcba." + SECRET + "@" + url, Duration.ZERO)));
+    infoStatus = 403;
+    assertTrue(ClusterDiscovery.isUndecided(assertRefused("any join token yet", TOKEN + "@" + url, Duration.ZERO)));
+    infoStatus = 503;
+    assertTrue(ClusterDiscovery.isUndecided(assertRefused("HTTP status 503", TOKEN + "@" + url, Duration.ZERO)));
   }
 }
