@@ -100,10 +100,14 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
     return membership().kubeconfigs();
   }
 
-  /** Empty before the agent has joined. */
+  /** Empty before the agent has joined, and if the file is damaged, so that a rejoin replaces it. */
   Optional<Kubeconfig> nodeCredentials() throws IOException {
     var files = nodeKubeconfigs();
-    return files.isEmpty() ? Optional.empty() : Kubeconfig.read(files.getFirst());
+    try {
+      return files.isEmpty() ? Optional.empty() : Kubeconfig.read(files.getFirst());
+    } catch (IOException damaged) {
+      return Optional.empty();
+    }
   }
 
   /** The name in the node's certificate. */

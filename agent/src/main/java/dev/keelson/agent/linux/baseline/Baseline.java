@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,9 @@ public final class Baseline {
 
   public void write(Path data) throws IOException {
     var draft = data.resolve(FILE + ".new");
-    Files.write(draft, JSON.writeValueAsBytes(root));
+    // Synchronously, because it cannot be recorded again once the agent has changed the machine.
+    Files.write(draft, JSON.writeValueAsBytes(root), StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
+        StandardOpenOption.SYNC);
     Files.move(draft, data.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
   }
 }

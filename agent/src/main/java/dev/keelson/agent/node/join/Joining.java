@@ -58,7 +58,8 @@ public final class Joining {
    * @throws UserError if the node cannot join, or belongs to another cluster than the ticket's
    */
   public List<String> ensureMember(Optional<JoinTicket> ticket) throws IOException, InterruptedException {
-    var problem = membership.problem();
+    var damage = membership.repair();
+    var problem = damage.isPresent() ? damage : membership.problem();
     if (problem.isEmpty()) {
       return ticket.isPresent() ? compare(ticket.get()) : List.of();
     }
@@ -73,7 +74,7 @@ public final class Joining {
           : new UserError(problem.get() + ", and " + refused.getMessage() + "; then run \"keelson rejoin TOKEN@SERVER\""
               + " on this machine", refused);
     }
-    if (!membership.kubeconfigs().isEmpty() && isAnother(cluster)) {
+    if (damage.isEmpty() && !membership.kubeconfigs().isEmpty() && isAnother(cluster)) {
       LOG.warn("{} is not the cluster that this node belonged to before; joining it", cluster.server());
     }
     join(given, cluster);

@@ -19,12 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The credentials of a node: one kubeconfig for each address given with {@code --join}, in a directory that only its
  * owner can read.
  */
 public final class Membership {
+  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final String SUFFIX = ".kubeconfig";
 
   private final Path directory;
@@ -68,6 +71,33 @@ public final class Membership {
     return problem().isEmpty();
   }
 
+  /**
+   * Rewrites the kubeconfigs if one is damaged; they all hold the same credentials.
+   *
+   * @return the cause, if none of them has the credentials any more
+   */
+  Optional<String> repair() throws IOException {
+    var usable = new ArrayList<Kubeconfig>();
+    var damaged = new ArrayList<String>();
+    for (var file : kubeconfigs()) {
+      try {
+        usable.add(readKubeconfig(file));
+      } catch (IOException unreadable) {
+        damaged.add(file.toString());
+      }
+    }
+    if (damaged.isEmpty()) {
+      return Optional.empty();
+    }
+    if (usable.isEmpty()) {
+      return Optional.of("this node's credentials in " + String.join(", ", damaged) + " are empty or damaged");
+    }
+    LOG.warn("Restoring this node's credentials, which are damaged in {}", String.join(", ", damaged));
+    var first = usable.getFirst();
+    keep(usable.stream().map(Kubeconfig::server).toList(), first.authorities(), first.user(), first.identity());
+    return Optional.empty();
+  }
+
   /** Why the node has to join; empty if it has valid credentials. */
   Optional<String> problem() throws IOException {
     if (kubeconfigs().isEmpty()) {
@@ -103,9 +133,14 @@ public final class Membership {
   }
 
   private void keep(List<String> servers, List<X509Certificate> authorities, Identity identity) throws IOException {
+    keep(servers, authorities, user(), identity);
+  }
+
+  private void keep(List<String> servers, List<X509Certificate> authorities, String user, Identity identity)
+      throws IOException {
     for (int i = 0; i < servers.size(); i++) {
       WholeFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
-          new Kubeconfig(servers.get(i), authorities, user(), identity).yaml());
+          new Kubeconfig(servers.get(i), authorities, user, identity).yaml());
     }
     // The cluster had more servers earlier: without this, the one that responded would be used forever.
     for (int i = servers.size(); Files.deleteIfExists(directory.resolve("server-" + i + SUFFIX)); i++) { }

@@ -56,6 +56,7 @@ final class UnsentReports {
         kept.put(report.uid(), report);
         return;
       }
+      LOG.warn("Discarding the empty pod status in {}", file);
     } catch (IOException garbled) {
       LOG.warn("Discarding the unreadable pod status in {}: {}", file, garbled.getMessage());
     }

@@ -48,12 +48,9 @@ final class IdRanges {
 
   /** The first id of the pod's range, if it has one. */
   OptionalLong find(String podUid) throws IOException {
-    var file = pods.resolve(podUid).resolve(FILE);
-    var text = TextFile.textIfExists(file).strip();
-    if (!text.matches("\\d{0,10}")) {
-      throw new IOException(file + " does not contain a number; delete its pod");
-    }
-    return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+    var text = TextFile.textIfExists(pods.resolve(podUid).resolve(FILE));
+    // A number without its line end was cut short, and may be the id of one of the node's own users.
+    return text.matches("\\d{1,10}\n") ? OptionalLong.of(Long.parseLong(text.strip())) : OptionalLong.empty();
   }
 
   /** The first id of the pod's range, which is allocated unless it has one. */
@@ -66,7 +63,7 @@ final class IdRanges {
       }
       long first = free();
       var directory = Files.createDirectories(pods.resolve(podUid));
-      // A file that a power cut leaves empty does no harm: the pod's processes are gone too.
+      // A file that a power cut damages does no harm: the pod's processes are gone too.
       Files.writeString(directory.resolve(FILE), first + "\n");
       return first;
     } finally {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.pki.Certificates;
@@ -24,11 +25,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MembershipTest {
   private static final Instant BEGIN = Instant.parse("2026-12-21T20:00:00Z");
@@ -100,5 +104,26 @@ final class MembershipTest {
     Files.writeString(directory.resolve("server-0.kubeconfig"), "nothing");
     var message = assertThrows(IOException.class, () -> membership().isMember()).getMessage();
     assertTrue(String.valueOf(message).contains("join again"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10, 50, 90, 99})
+  void a_kubeconfig_that_was_cut_short_is_restored(int percent) throws Exception {
+    var file = membership().kubeconfigs().getFirst();
+    var whole = Files.readString(file);
+    var other = Files.readString(membership().kubeconfigs().getLast());
+    Files.writeString(file, whole.substring(0, whole.length() * percent / 100));
+    new Joining(membership(), () -> now).ensureMember(Optional.empty());
+    assertTrue(List.of(whole, other).contains(Files.readString(file)));
+  }
+
+  @Test
+  void lost_credentials_are_named_with_the_remedy() throws IOException {
+    for (var file : membership().kubeconfigs()) {
+      Files.writeString(file, "");
+    }
+    var joining = new Joining(membership(), () -> now);
+    var message = assertThrows(UserError.class, () -> joining.ensureMember(Optional.empty())).toString();
+    assertTrue(message.contains("server-0.kubeconfig") && message.contains("keelson rejoin"), message);
   }
 }

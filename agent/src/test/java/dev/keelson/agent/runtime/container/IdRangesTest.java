@@ -57,4 +57,11 @@ final class IdRangesTest {
     var full = assertThrows(IOException.class, () -> allocate("c")).toString();
     assertTrue(full.contains("could not find an empty slot"), full);
   }
+
+  @Test
+  void a_file_that_a_power_cut_has_damaged_is_replaced_and_stops_no_other_pod() throws IOException {
+    Files.writeString(Files.createDirectory(pods.resolve("a")).resolve("first-host-id"), "655");
+    Files.write(Files.createDirectory(pods.resolve("b")).resolve("first-host-id"), new byte[7]);
+    assertEquals(List.of(65_536L, 131_072L, 196_608L), List.of(allocate("c"), allocate("a"), allocate("b")));
+  }
 }
