@@ -66,7 +66,7 @@ final class Catalogue {
         new Sample(tags("redis", "5 6 7 alpine"), List.of(busybox, redis),
             new ImageSettings().entrypoint("serve-redis").cmd("redis-server").workdir("/data").expose(6379)),
         new Sample(tags("curlimages/curl", ""), List.of(busybox, curl), new ImageSettings().entrypoint("curl")),
-        new Sample(tags("registry", "2 2.8 2.8.3"), List.of(busybox, registry),
+        new Sample(tags("registry", "2 2.8 2.8.3 3 3.1 3.1.2"), List.of(busybox, registry),
             new ImageSettings().cmd("registry", "serve", "/etc/docker/registry/config.yml").expose(5000))));
     for (var version : List.of(1, 2)) {
       var names = Stream.of("jocatalin", "gcr.io/google-samples")
@@ -83,6 +83,7 @@ final class Catalogue {
 
   private RootDirectory registry() throws IOException {
     return RootDirectory.debian().program("/bin/registry", path("docker-registry")).directory("/var/lib/registry")
+        .link("/etc/distribution/config.yml", "/etc/docker/registry/config.yml") // the paths of versions 3 and 2
         .text("/etc/docker/registry/config.yml", DATA, """
             version: 0.1
             storage: {filesystem: {rootdirectory: /var/lib/registry}}

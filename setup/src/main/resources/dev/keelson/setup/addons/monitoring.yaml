@@ -68,7 +68,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: prometheus
-          image: prom/prometheus:v3.5.3
+          image: prom/prometheus:v3.13.5
           command:
             - prometheus
             - --config.file=/etc/monitoring/config/prometheus.yml

@@ -41,8 +41,12 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: registry
-          image: registry:2.8.3
-          env: [{name: REGISTRY_STORAGE_DELETE_ENABLED, value: "true"}]
+          image: registry:3.1.2
+          env:
+            - {name: REGISTRY_STORAGE_DELETE_ENABLED, value: "true"}
+            # The image's configuration is for development: it logs at debug level, and opens a debug port to all.
+            - {name: REGISTRY_LOG_LEVEL, value: info}
+            - {name: REGISTRY_HTTP_DEBUG_ADDR, value: "127.0.0.1:5001"}
           ports: [{containerPort: 5000}]
           # An HTTP probe would fill the access log.
           readinessProbe: {tcpSocket: {port: 5000}, periodSeconds: 5}

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.codec.ManifestText;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.setup.addons.ClusterAddon.State;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -66,7 +67,7 @@ final class ClusterAddonTest {
           id.namespace(), id::toString));
       each.images().forEach(image -> assertTrue(image.matches(".+:v?\\d+\\.\\d+\\.\\d+"), image));
     }
-    assertEquals(List.of("registry:2.8.3"), REGISTRY.images());
+    assertEquals(List.of("registry:3.1.2"), REGISTRY.images());
   }
 
   @Test
@@ -224,7 +225,7 @@ final class ClusterAddonTest {
     api.status = "{observedGeneration: 1, replicas: 1, updatedReplicas: 1}";
     api.pods = "[{metadata: {name: r}, status: {conditions: [{status: 'False', reason: ContainersNotReady}],"
         + " containerStatuses: [{state: {waiting: {reason: ErrImagePull, message: no route}}}]}}]";
-    assertError("(pod r: ErrImagePull: no route); its pods need the images registry:2.8.3", this::enable);
+    assertError("(pod r: ErrImagePull: no route); its pods need the images registry:3.1.2", this::enable);
     assertCluster(State.NOT_READY, EVERYTHING);
 
     api.pods = "[{metadata: {name: r}, status: {conditions: [{status: 'False', reason: Unschedulable}]}}]";
@@ -244,5 +245,16 @@ final class ClusterAddonTest {
     assertError("are still being deleted", () -> disable(false));
     assertError("are still being deleted", this::enable);
     assertCluster(State.NOT_READY, EVERYTHING);
+  }
+
+  /** Older Traefiks let clients bypass certificate checks; older lines of the others get no security fixes. */
+  @Test
+  void no_image_is_older_than_its_known_security_fixes() {
+    Map.of("traefik:v", "3.7.18", "prom/prometheus:v", "3.13.0", "registry:", "3.0.0").forEach((prefix, oldest) -> {
+      var image = Addon.ALL.stream().flatMap(each -> each.images().stream()).filter(name -> name.startsWith(prefix))
+          .findFirst().orElseThrow();
+      var version = ModuleDescriptor.Version.parse(image.substring(prefix.length()));
+      assertTrue(version.compareTo(ModuleDescriptor.Version.parse(oldest)) >= 0, image);
+    });
   }
 }
