@@ -391,6 +391,8 @@ final class ConsoleSessionTest {
     assertEquals(List.of(FakeBrowser.SESSION), List.copyOf(browser.cookies.keySet()));
     var request = provider.tokenRequests.getLast().split(" ", 3);
     assertEquals("k8s:s%3A1", new String(Base64.getDecoder().decode(request[1]), UTF_8));
+    assertEquals(List.of("code", "code_verifier", "grant_type", "redirect_uri"),
+        parameters(request[2]).keySet().stream().sorted().toList(), "only the header names the client");
     var verifier = requireNonNull(parameters(request[2]).get("code_verifier"));
     assertEquals(started.get("code_challenge"),
         Base64.getUrlEncoder().withoutPadding().encodeToString(VerifiedCache.sha256(verifier.getBytes(UTF_8))));

@@ -73,8 +73,7 @@ public final class CodeFlow {
   private HttpEndpoint.Response requestTokens(Attempt attempt, String code, Optional<String> secret)
       throws IOException {
     var form = new ArrayList<>(List.of("grant_type=authorization_code", pair("code", code),
-        pair("redirect_uri", attempt.redirectUri), pair("client_id", clientId),
-        pair("code_verifier", attempt.verifier)));
+        pair("redirect_uri", attempt.redirectUri), pair("code_verifier", attempt.verifier)));
     var headers = new ArrayList<Header>();
     var methods = keys.discovery().path("token_endpoint_auth_methods_supported");
     boolean basic = methods.isEmpty() || methods.valueStream().anyMatch(m -> m.asText().equals("client_secret_basic"));
@@ -82,6 +81,7 @@ public final class CodeFlow {
       var user = encode(clientId) + ":" + encode(secret.get()); // RFC 6749, 2.3.1
       headers.add(new Header("Authorization", "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8))));
     } else {
+      form.add(pair("client_id", clientId)); // Beside the header, Okta refuses it as a second set of credentials.
       secret.ifPresent(value -> form.add(pair("client_secret", value)));
     }
     return issuer.address().post(endpoint("token_endpoint"), String.join("&", form), headers);
