@@ -9,6 +9,7 @@ import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Objects;
@@ -48,6 +49,9 @@ final class S3Requests {
           .orElse(Causes.ofConnection(cause) + "; check that server and --backup-s3-endpoint"), failed);
     }
     if (!response.isOk() && !Set.of(tolerated).contains(response.statusCode())) {
+      if (code(response).equals("InvalidObjectState")) { // Like a damaged file, it must not stop work on the others.
+        throw new UserError(url + " is in an archive storage class: restore the object with your provider's tools");
+      }
       throw refusal(response, url);
     }
     return response;
@@ -72,10 +76,14 @@ final class S3Requests {
     }
   }
 
+  private static String code(Response response) {
+    return xml(response).map(error -> text(error, "Code")).filter(text -> text.matches("\\w{1,64}"))
+        .orElse("status " + response.statusCode());
+  }
+
   /** Quotes only the error's code: its message may repeat the request's credentials. */
   private IOException refusal(Response response, S3Url url) {
-    var code = xml(response).map(error -> text(error, "Code")).filter(text -> text.matches("\\w{1,64}"))
-        .orElse("status " + response.statusCode());
+    var code = code(response);
     return new IOException(endpoint + " refused the request for " + url + " (" + code + "): " + switch (code) {
       case "NoSuchBucket" -> "create the bucket, or correct its name";
       case "NoSuchKey" -> "correct the URL; \"keelson backup list " + url.parent() + "\" shows the backups there";

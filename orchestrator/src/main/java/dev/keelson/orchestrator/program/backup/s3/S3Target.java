@@ -4,6 +4,7 @@ import static dev.keelson.orchestrator.program.backup.s3.S3Requests.text;
 import static dev.keelson.orchestrator.program.backup.s3.S3Transport.PART_BYTES;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.xml.builder.Xml;
 import dev.keelson.orchestrator.program.backup.destination.BackupTarget;
@@ -14,8 +15,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 
@@ -108,7 +112,7 @@ public final class S3Target implements BackupTarget {
     var url = folder.resolve(name);
     try (var in = Files.newInputStream(file)) {
       if (Files.size(file) <= PART_BYTES) {
-        var _ = requests.send(requests.to(HttpMethod.PUT, url).requestBody(in.readAllBytes()), url);
+        var _ = requests.send(put(url, in.readAllBytes()), url);
       } else {
         uploadParts(in, url);
       }
@@ -120,6 +124,16 @@ public final class S3Target implements BackupTarget {
     }
   }
 
+  /** A bucket with Object Lock refuses objects and parts without a checksum; that of the signature does not count. */
+  private Request put(S3Url url, byte[] body) {
+    try {
+      var checksum = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(body));
+      return requests.to(HttpMethod.PUT, url).header("Content-MD5", checksum).requestBody(body);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("the Java runtime lacks MD5", impossible);
+    }
+  }
+
   private void uploadParts(InputStream in, S3Url url) throws IOException {
     var id = text(requests.document(
         requests.to(HttpMethod.POST, url).query("uploads"), url, "InitiateMultipartUploadResult"), "UploadId");
@@ -128,8 +142,7 @@ public final class S3Target implements BackupTarget {
       int count = 0;
       for (byte[] part = in.readNBytes(PART_BYTES); part.length > 0; part = in.readNBytes(PART_BYTES)) {
         var number = Integer.toString(++count);
-        var stored = requests.send(
-            requests.to(HttpMethod.PUT, url).query("partNumber", number).query("uploadId", id).requestBody(part), url);
+        var stored = requests.send(put(url, part).query("partNumber", number).query("uploadId", id), url);
         parts.e("Part").e("ETag").content(stored.firstHeader("etag").orElse("")).up().e("PartNumber").content(number);
       }
       var _ = requests.document(requests.to(HttpMethod.POST, url).query("uploadId", id)
