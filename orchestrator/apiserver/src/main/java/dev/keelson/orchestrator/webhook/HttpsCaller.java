@@ -12,7 +12,6 @@ import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -119,7 +118,7 @@ public final class HttpsCaller implements Caller {
 
   static Socket connect(String host, int port, Duration limit) throws DialException {
     try {
-      return Sockets.connect(InetAddress.getByName(host), port, limit);
+      return Sockets.connectToAny(host, port, limit);
     } catch (IOException failure) {
       throw new DialException(host, port, failure);
     }

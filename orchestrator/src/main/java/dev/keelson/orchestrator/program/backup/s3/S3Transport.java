@@ -12,7 +12,6 @@ import dev.keelson.serving.http.tls.KeyStores;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URL;
 import java.nio.file.Path;
@@ -57,8 +56,7 @@ final class S3Transport implements HttpClient {
   public ResponseInputStream request(URL url, String method, Map<String, String> headers, byte @Nullable [] body,
       int connectMillis, int readMillis) throws IOException {
     var host = url.getHost().replaceAll("[\\[\\]]", "");
-    var plain = Sockets.connect(
-        InetAddress.getByName(host), url.getPort() < 0 ? url.getDefaultPort() : url.getPort(), CONNECT_MAX);
+    var plain = Sockets.connectToAny(host, url.getPort() < 0 ? url.getDefaultPort() : url.getPort(), CONNECT_MAX);
     var deadline = new CompletableFuture<Void>().orTimeout(REQUEST_MAX.toSeconds(), TimeUnit.SECONDS);
     var _ = deadline.whenComplete((_, _) -> close(plain));
     try {
