@@ -52,6 +52,9 @@ spec:
         image: redis:alpine
         ports: [{containerPort: 6379}]
         securityContext: {readOnlyRootFilesystem: true}
+        # Redis refuses writes after a snapshot has failed.
+        volumeMounts: [{name: data, mountPath: /data}]
+      volumes: [{name: data, emptyDir: {}}]
 ---
 apiVersion: v1
 kind: Service
@@ -169,7 +172,7 @@ spec:
     spec:
       containers:
       - name: carts-db
-        image: mongo
+        image: mongo:4.4 # current servers refuse the driver of the original services
         ports: [{containerPort: 27017}]
 ---
 apiVersion: v1
@@ -228,7 +231,7 @@ spec:
     spec:
       containers:
       - name: orders-db
-        image: mongo
+        image: mongo:4.4 # current servers refuse the driver of the original services
         ports: [{containerPort: 27017}]
 ---
 apiVersion: v1

@@ -99,7 +99,7 @@ final class Applications {
     var others = Stream.of(
         sample("kbudde", EXPORTER, plain),
         store(tags("weaveworksdemos/catalogue-db", "0.3.0"), "MySQL", 3306),
-        store(Stream.concat(tags("weaveworksdemos/user-db", "0.3.0 0.4.0").stream(), tags("mongo", "").stream())
+        store(Stream.concat(tags("weaveworksdemos/user-db", "0.3.0 0.4.0").stream(), tags("mongo", "4.4").stream())
             .toList(), "MongoDB", 27017),
         store(List.of(ImageName.of("rabbitmq:3.6.8"), ImageName.of("rabbitmq:3.6.8-management")), "RabbitMQ", 5672),
         new Sample(tags("vish/stress", ""), List.of(busybox, perl, stress), new ImageSettings().entrypoint("/stress")));
