@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.keelson.images.oci.Blob;
+import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A read-only mirror for containerd. It serves loaded images, and a sample image only while the registry of the real
- * one is unreachable. For everything else it responds with 404, after which containerd asks the real registry.
+ * A read-only mirror for containerd. It serves loaded images, and a sample image only if the real one is unusable
+ * or unreachable. For everything else it responds with 404, after which containerd asks the real registry.
  */
 public final class Registry implements AutoCloseable {
   /** The registries that samples stand in for. Clients cannot make this program connect to any other host. */
@@ -108,13 +109,18 @@ public final class Registry implements AutoCloseable {
     if (!ImageName.isValid(registry, repository, reference)) {
       return Optional.empty();
     }
-    var manifest = loaded.manifest(loadedRepository(new ImageName(registry, repository, reference)), reference);
-    return manifest.isPresent() ? manifest : samples.manifest(repository, reference).filter(_ -> isDown(registry));
+    var name = new ImageName(registry, repository, reference);
+    var manifest = loaded.manifest(loadedRepository(name), reference);
+    return manifest.isPresent() ? manifest : samples.manifest(repository, reference).filter(_ -> needsSample(name));
   }
 
-  private boolean isDown(String registry) {
-    var host = REAL_HOSTS.get(registry);
-    return host != null && !reachability.computeIfAbsent(host, _ -> {
+  private boolean needsSample(ImageName name) {
+    var host = REAL_HOSTS.get(name.registry());
+    return host != null && (Originals.isUnusable(name, Image.architecture()) || isDown(host));
+  }
+
+  private boolean isDown(String host) {
+    return !reachability.computeIfAbsent(host, _ -> {
       var reachable = isReachable.test(host);
       CompletableFuture.delayedExecutor(REACHABILITY_LIFETIME.toSeconds(), TimeUnit.SECONDS)
           .execute(() -> reachability.remove(host));

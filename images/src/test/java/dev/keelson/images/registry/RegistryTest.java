@@ -3,10 +3,12 @@ package dev.keelson.images.registry;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
+import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +44,9 @@ final class RegistryTest {
     sample = TestImages.withText("sample", scratch);
     own = TestImages.withText("own", scratch);
     loaded = new RegistryStorage(directory.resolve("loaded"));
-    new RegistryStorage(directory.resolve("samples")).put("library/nginx", "latest", sample);
+    var samples = new RegistryStorage(directory.resolve("samples"));
+    samples.put("library/nginx", "latest", sample);
+    samples.put("library/nginx", "1.7.9", sample);
     registry = Registry.start(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), loaded.directory(),
         directory.resolve("samples"), host -> probed.add(host) && isOnline);
   }
@@ -120,5 +124,15 @@ final class RegistryTest {
     for (var blob : List.of(own.manifest(), own.config(), own.layers().getLast())) {
       assertFalse(loaded.blob(blob.digest()).isPresent());
     }
+  }
+
+  @Test
+  void online_a_sample_replaces_an_original_that_cannot_run() throws Exception {
+    isOnline = true;
+    assertEquals(sample.manifest().digest(), resolve("/v2/library/nginx/manifests/1.7.9?ns=docker.io"));
+    assertEquals("404", resolve("/v2/library/nginx/manifests/1.7.9?ns=other.test"));
+    var bootcamp = ImageName.of("gcr.io/google-samples/kubernetes-bootcamp:v1");
+    assertTrue(Originals.isUnusable(bootcamp, "arm64"));
+    assertFalse(Originals.isUnusable(bootcamp, "amd64"));
   }
 }
