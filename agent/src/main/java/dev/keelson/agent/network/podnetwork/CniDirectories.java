@@ -19,7 +19,7 @@ import java.util.Set;
  * only what is to be used, and a change of the pod network needs no restart of containerd.
  *
  * @param shared usually {@code /etc/cni/net.d}
- * @param foreignPlugins where other pod networks install their programs, usually {@code /opt/cni/bin}
+ * @param foreignPlugins where other networks and chained plugins install their programs, usually {@code /opt/cni/bin}
  * @param own is valid until the next boot
  */
 public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
@@ -44,7 +44,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     Files.createDirectories(configurations());
     link(reference(), referencePlugins);
     if (PodNetwork.isConfigured(shared)) {
-      useOwn(Files.readAllBytes(PodNetwork.configuration(shared)));
+      useOwn(sharedConfiguration());
     } else {
       linkPlugins(reference(), foreignPlugins);
     }
@@ -52,7 +52,8 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
   }
 
   /** Writes the agent's configuration, also into the shared directory, where other container runtimes read it. */
-  void write(byte[] configuration) throws IOException {
+  void write(byte[] generated) throws IOException {
+    var configuration = ChainedPlugins.keep(generated, sharedConfiguration());
     replace(shared.resolve(CniConfiguration.FILE), configuration);
     if (foreignFiles().stream().anyMatch(name -> name.compareTo(CniConfiguration.FILE) < 0)) {
       replace(shared.resolve(FIRST_FILE), configuration);
@@ -62,9 +63,30 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     useOwn(configuration);
   }
 
+  /** Whether another program has edited the agent's configuration since containerd got its copy. */
+  boolean isEdited() throws IOException {
+    var current = sharedConfiguration();
+    return current.length > 0 && !Arrays.equals(current, read(PodNetwork.configuration(configurations())));
+  }
+
+  /** The agent's first file by name, which is the one that the installers of chained plugins edit. */
+  private byte[] sharedConfiguration() throws IOException {
+    var first = read(shared.resolve(FIRST_FILE));
+    return first.length > 0 ? first : read(PodNetwork.configuration(shared));
+  }
+
+  /** Empty if the file is missing. */
+  private static byte[] read(Path file) throws IOException {
+    try {
+      return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    } catch (NoSuchFileException renamed) {
+      return new byte[0];
+    }
+  }
+
   /** Does not read the shared directory, in which Cilium renames the files of all other networks. */
   private void useOwn(byte[] configuration) throws IOException {
-    linkPlugins(reference());
+    linkPlugins(foreignPlugins, reference());
     replace(configurations().resolve(CniConfiguration.FILE), configuration);
     retain(configurations(), Set.of(CniConfiguration.FILE));
   }

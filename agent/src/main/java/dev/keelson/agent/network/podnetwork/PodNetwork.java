@@ -140,6 +140,8 @@ public final class PodNetwork implements AutoCloseable {
         settings.directories().useForeign(); // its installer may write its files at any time
       } else if (kernel.isPresent() && !settings.directories().foreignFiles().equals(ignored)) {
         return false;
+      } else if (kernel.isPresent() && ready.isDone() && settings.directories().isEdited()) {
+        rounds.news();
       }
       return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
     }

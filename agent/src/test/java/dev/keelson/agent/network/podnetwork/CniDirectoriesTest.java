@@ -3,6 +3,7 @@ package dev.keelson.agent.network.podnetwork;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.linux.OwnedFiles;
 import java.io.IOException;
@@ -11,8 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CniDirectoriesTest {
   @TempDir
@@ -83,5 +87,39 @@ class CniDirectoriesTest {
     Files.delete(foreign);
     directories.write("ours".getBytes(UTF_8));
     assertEquals(List.of(PodNetwork.configuration(directories.shared())), OwnedFiles.entries(directories.shared()));
+  }
+
+  private static String configuration(int mtu, String... chained) {
+    var list = CniConfiguration.of(List.of("10.64.0.0/24"), Optional.of(mtu));
+    for (var type : chained) {
+      list.withArrayProperty("plugins").addObject().put("type", type);
+    }
+    return list.toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"00-other.conf", "99-other.conf"})
+  void a_chained_plugin_is_used_until_its_installer_removes_it(String other) throws IOException {
+    var directories = prepare();
+    var copy = PodNetwork.configuration(directories.configurations());
+    write("etc/" + other, "foreign");
+    directories.write(configuration(1500).getBytes(UTF_8));
+    var first = Collections.min(OwnedFiles.entries(directories.shared()));
+    write("opt/mesh", "program");
+    Files.writeString(first, configuration(1500, "mesh"));
+    assertTrue(directories.isEdited());
+
+    directories.write(configuration(1500).getBytes(UTF_8));
+    assertFalse(directories.isEdited());
+    assertEquals(configuration(1500, "mesh"), Files.readString(first), "as its installer has formatted it");
+    assertEquals("program", Files.readString(prepare().plugins().resolve("mesh")), "also after a restart");
+    directories.write(configuration(1450).getBytes(UTF_8));
+    assertEquals(configuration(1450, "mesh"), Files.readString(copy).replaceAll("\\s", ""));
+
+    for (var withoutPlugin : List.of(configuration(1450), "{", "")) {
+      Files.writeString(first, withoutPlugin);
+      directories.write(configuration(1450).getBytes(UTF_8));
+      assertEquals(configuration(1450), Files.readString(copy).replaceAll("\\s", ""));
+    }
   }
 }
