@@ -71,16 +71,29 @@ final class ConfigDump {
     } catch (ToolFailure refused) {
       throw dropIn.error("containerd refuses it: " + cause(String.valueOf(refused.getMessage()), text));
     }
+    requireKeys(dropIn, dump);
+  }
+
+  static void requireKeys(DropIn dropIn, ObjectNode dump) throws IOException {
     for (var key : Toml.keys(dropIn.settings()).toList()) {
       for (int i = 0; i < key.size(); i++) {
         var table = Toml.at(dump, key.subList(0, i));
-        // 2.x renames sandbox_mode when it loads.
-        if (!table.has(key.get(i)) && !(key.get(i).equals("sandbox_mode") && table.has("sandboxer"))) {
+        if (!table.has(key.get(i)) && !isMigrated(key.get(i), Toml.at(dropIn.settings(), key), table)) {
           throw dropIn.error("the installed containerd has no setting " + Toml.name(key.subList(0, i + 1))
               + DropIn.suggestion(key.get(i), names(table)));
         }
       }
     }
+  }
+
+  /** Whether a setting has its effect although 2.x renames or drops its key when it loads. */
+  private static boolean isMigrated(String key, JsonNode value, JsonNode table) {
+    return switch (key) {
+      case "sandbox_mode" -> table.has("sandboxer");
+      case "bin_dir" -> table.path("bin_dirs").path(0).equals(value);
+      case "enable_cdi" -> value.booleanValue() && table.has("cdi_spec_dirs"); // always on since 2.4
+      default -> false;
+    };
   }
 
   /** containerd's own message. Its line number is of a file that the operator never sees, so the key replaces it. */

@@ -46,8 +46,8 @@ record DropIn(Path file, ObjectNode settings) {
     }
     var dropIn = new DropIn(file, settings);
     var version = settings.remove("version");
-    if (version != null && version.intValue() != 2 && version.intValue() != 3) {
-      throw dropIn.error("version " + version + " is not supported; use the format of version 2 or 3");
+    if (version != null && (version.intValue() < 2 || version.intValue() > 4)) {
+      throw dropIn.error("version " + version + " is not supported; use the format of version 2, 3 or 4");
     }
     removeEmpty(settings);
     dropIn.refuseReserved();

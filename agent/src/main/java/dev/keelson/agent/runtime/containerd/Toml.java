@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,12 +16,22 @@ final class Toml {
   private static final TomlMapper MAPPER = new TomlMapper();
   private static final String RUNTIME = "io.containerd.cri.v1.runtime";
   private static final String IMAGES = "io.containerd.cri.v1.images";
+  private static final String GRPC_TCP = "io.containerd.server.v1.grpc-tcp";
 
   /** Keys of version 3's section for images, by where version 2 has them. The others exist only in 2.x. */
   private static final List<String> OF_CONTAINERD =
       List.of("snapshotter", "disable_snapshot_annotations", "discard_unpacked_layers");
   private static final List<String> OF_CRI = List.of("registry", "image_decryption", "max_concurrent_downloads",
       "image_pull_progress_timeout", "image_pull_with_sync_fs", "stats_collect_period");
+
+  /** The plugins of version 4 for containerd's listeners, with the tables of version 2. A later one wins. */
+  private static final List<Map.Entry<String, String>> LISTENERS = List.of(
+      Map.entry(GRPC_TCP, "grpc"),
+      Map.entry("io.containerd.server.v1.grpc", "grpc"),
+      Map.entry("io.containerd.server.v1.ttrpc", "ttrpc"),
+      Map.entry("io.containerd.server.v1.debug", "debug"),
+      Map.entry("io.containerd.server.v1.metrics", "metrics"),
+      Map.entry("io.containerd.metrics.v1.grpc-prometheus", "metrics"));
 
   private Toml() {}
 
@@ -39,8 +50,25 @@ final class Toml {
       if (!cri.isEmpty()) {
         merge(plugins, MAPPER.createObjectNode().set(CRI, cri));
       }
+      merge(tree, takeListeners(plugins));
     }
     return tree;
+  }
+
+  /** Removes the whole sections, because containerd ignores a table of version 2 whose plugin has a section. */
+  private static ObjectNode takeListeners(ObjectNode plugins) {
+    var tables = MAPPER.createObjectNode();
+    for (var listener : LISTENERS) {
+      if (plugins.path(listener.getKey()) instanceof ObjectNode section) {
+        for (var setting : section.properties()) {
+          // Version 2 has the same limits for the messages of both gRPC listeners.
+          var prefix = listener.getKey().equals(GRPC_TCP) && !setting.getKey().startsWith("max_") ? "tcp_" : "";
+          tables.withObjectProperty(listener.getValue()).set(prefix + setting.getKey(), setting.getValue());
+        }
+        plugins.remove(listener.getKey());
+      }
+    }
+    return tables;
   }
 
   private static ObjectNode takeVersion2(ObjectNode images) {

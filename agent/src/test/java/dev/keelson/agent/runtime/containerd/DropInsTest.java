@@ -94,7 +94,8 @@ final class DropInsTest {
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       [plugins                                              | line 1: invalid TOML
       oom_score = “1”                                       | line 1: invalid TOML
-      version = 1                                           | use the format of version 2 or 3
+      version = 1                                           | use the format of version 2, 3 or 4
+      plugins.'io.containerd.server.v1.grpc'.address = '/x' | grpc.address cannot be set in a drop-in
       root = '/x'                                           | root cannot be set in a drop-in; use --data-dir
       disabled_plugins = ['cri']                            | disables the CRI plugin
       oom_score = 'low'                                     | containerd refuses it: oom_score:
@@ -118,5 +119,41 @@ final class DropInsTest {
     Files.writeString(directory.resolve("b.toml"), "debug.level = 'info'");
     var message = String.valueOf(assertThrows(IOException.class, () -> config(Map.of())).getMessage());
     assertTrue(message.startsWith(file.toString()) && message.contains(expected) && !message.contains("\n"), message);
+  }
+
+  @Test
+  void the_listeners_of_version_4_work_with_every_containerd() throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("a.toml"), """
+        version = 4
+        [plugins]
+          'io.containerd.server.v1.metrics'.address = '127.0.0.1:1338'
+          'io.containerd.server.v1.grpc-tcp' = {address = '127.0.0.1:1339', max_recv_message_size = 4096}
+        """);
+    var loaded = Toml.parse(dump(config(Map.of())));
+    assertEquals(List.of("127.0.0.1:1338", "127.0.0.1:1339", "4096", root.resolve("containerd.sock").toString()),
+        Stream.of("/metrics/address", "/grpc/tcp_address", "/grpc/max_recv_message_size", "/grpc/address")
+            .map(key -> loaded.at(key).asText()).toList());
+  }
+
+  @Test
+  void an_old_drop_in_is_recognised_in_a_dump_of_version_4() throws IOException {
+    var loaded = Toml.parse("""
+        version = 4
+        [plugins]
+          'io.containerd.server.v1.metrics'.address = '127.0.0.1:1338'
+          'io.containerd.metrics.v1.grpc-prometheus'.grpc_histogram = true
+          'io.containerd.server.v1.debug'.address = '/run/debug.sock'
+          'io.containerd.cri.v1.runtime' = {cdi_spec_dirs = ['/etc/cdi'], cni = {bin_dirs = ['/cni']}}
+        """);
+    var file = directory.resolve("a.toml");
+    ConfigDump.requireKeys(DropIn.read(Files.writeString(file, """
+        metrics = {address = '127.0.0.1:1338', grpc_histogram = true}
+        debug.address = '/run/debug.sock'
+        %s = {enable_cdi = true, cni = {bin_dir = '/cni'}}
+        """.formatted(CRI))), loaded);
+    for (var ignored : List.of(CRI + ".enable_cdi = false", CRI + ".cni.bin_dir = '/other'", "metrics.port = 1")) {
+      var dropIn = DropIn.read(Files.writeString(file, ignored));
+      assertThrows(IOException.class, () -> ConfigDump.requireKeys(dropIn, loaded), ignored);
+    }
   }
 }
