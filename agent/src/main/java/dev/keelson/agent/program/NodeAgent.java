@@ -57,6 +57,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.containerd.CniPlugins;
 import dev.keelson.agent.runtime.containerd.Containerd;
 import dev.keelson.agent.runtime.containerd.ContainerdConfig;
+import dev.keelson.agent.runtime.containerd.NoProxy;
 import dev.keelson.agent.runtime.containerd.OldShims;
 import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
@@ -304,7 +305,8 @@ final class NodeAgent {
         .withPlugins(cni.plugins()).withSystemdCgroup(cgroups.isSystemd())
         .withDropIns(settings.containers().dropIns());
     Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
-    parts.add(Containerd.start(config, settings.data().resolve("containerd.log")));
+    var noProxy = NoProxy.of(settings.addresses(), settings.cluster().dns());
+    parts.add(Containerd.start(config, noProxy, settings.data().resolve("containerd.log")));
     ToolPaths.HERE.create(config.socket());
     return config.socket();
   }

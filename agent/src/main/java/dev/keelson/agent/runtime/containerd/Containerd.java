@@ -31,12 +31,14 @@ public final class Containerd implements AutoCloseable {
   private static final int CAP_SYS_RESOURCE = 24;
 
   private final ContainerdConfig config;
+  private final NoProxy noProxy;
   private final ProcessLog log;
   private final Thread keeper;
   private volatile ProcessHandle process;
 
-  private Containerd(ContainerdConfig config, ProcessLog log, ProcessHandle process) {
+  private Containerd(ContainerdConfig config, NoProxy noProxy, ProcessLog log, ProcessHandle process) {
     this.config = config;
+    this.noProxy = noProxy;
     this.log = log;
     this.process = process;
     this.keeper = Worker.thread("containerd", this::keep);
@@ -48,7 +50,7 @@ public final class Containerd implements AutoCloseable {
    * @param log for its output
    * @throws IOException that says what is missing
    */
-  public static Containerd start(ContainerdConfig config, Path log) throws IOException {
+  public static Containerd start(ContainerdConfig config, NoProxy noProxy, Path log) throws IOException {
     Files.createDirectories(config.root());
     Files.createDirectories(config.state());
     Files.createDirectories(config.networks());
@@ -64,8 +66,8 @@ public final class Containerd implements AutoCloseable {
     WholeFile.writeSecret(configuration(config), toml); // it may contain passwords
     // One that is launched here inherits the agent's score.
     running.ifPresent(found -> OomScore.protect(Path.of("/proc", Long.toString(found.pid())), "containerd"));
-    var containerd = new Containerd(
-        config, new ProcessLog(log, LOG_BYTES_MAX), running.isPresent() ? running.get() : launch(config, log));
+    var containerd = new Containerd(config, noProxy, new ProcessLog(log, LOG_BYTES_MAX),
+        running.isPresent() ? running.get() : launch(config, noProxy, log));
     containerd.keeper.start();
     return containerd;
   }
@@ -125,7 +127,7 @@ public final class Containerd implements AutoCloseable {
     }
   }
 
-  private static ProcessHandle launch(ContainerdConfig config, Path log) throws IOException {
+  private static ProcessHandle launch(ContainerdConfig config, NoProxy noProxy, Path log) throws IOException {
     var command = List.of("containerd", "--config", configuration(config).toString());
     var checksums = StartInputs.HERE.checksums(config.ociRuntime());
     WholeFile.writeSecret(startFile(config), configuration(config) + "\n" + String.join("\n", checksums) + "\n");
@@ -134,6 +136,7 @@ public final class Containerd implements AutoCloseable {
       var builder = new ProcessBuilder(Scopes.around("containerd", command))
           .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
       builder.environment().remove("KEELSON_JOIN"); // it outlives the agent, and hands its variables on
+      noProxy.addTo(builder.environment());
       var process = builder.start();
       process.getOutputStream().close();
       Files.writeString(pidFile(config), Long.toString(process.pid()));
@@ -181,7 +184,7 @@ public final class Containerd implements AutoCloseable {
   /** A shortage, of memory for example, may be over in a moment; the end of the process triggers the next attempt. */
   private void relaunch() {
     try {
-      process = launch(config, log.file());
+      process = launch(config, noProxy, log.file());
     } catch (IOException failed) {
       LOG.error("{}", failed.getMessage());
     }
