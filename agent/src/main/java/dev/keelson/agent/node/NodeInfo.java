@@ -10,9 +10,10 @@ import java.util.Map;
  * @param capacity quantities by resource: cpu, memory, pods, ephemeral-storage
  * @param labels beside those that every node has
  * @param taints set only when the Node object is created
+ * @param providerId the ID of the machine at its cloud provider; empty for none
  */
 public record NodeInfo(String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels,
-    List<Taint> taints, Machine machine) {
+    List<Taint> taints, String providerId, Machine machine) {
   /**
    * What runs there.
    *
@@ -34,9 +35,9 @@ public record NodeInfo(String name, List<String> addresses, Map<String, String> 
     taints = List.copyOf(taints);
   }
 
-  /** A node without taints. */
+  /** A node without taints and provider ID. */
   public NodeInfo(
       String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels, Machine machine) {
-    this(name, addresses, capacity, labels, List.of(), machine);
+    this(name, addresses, capacity, labels, List.of(), "", machine);
   }
 }

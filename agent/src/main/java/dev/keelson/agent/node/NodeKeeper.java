@@ -116,6 +116,7 @@ final class NodeKeeper {
     var body = JsonNodeFactory.instance.objectNode();
     NodeReport.labels(live.info()).forEach(body.putObject("metadata").putObject("labels")::put);
     var node = client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body));
+    addProviderId(node.at("/spec/providerID").asText());
     events.starting();
     var present = node.path("spec").path("taints").valueStream().map(Taint::of).toList();
     live.info().taints().stream().filter(taint -> !present.contains(taint)).forEach(taint -> LOG.info(
@@ -129,6 +130,22 @@ final class NodeKeeper {
     events.changed(conditions.stream().filter(condition ->
         !condition.type().equals(Condition.READY) && condition.isIn(node.path("status").path("conditions"))).toList());
     return node;
+  }
+
+  /** The API lets a Node get a provider ID, but not change it. */
+  private void addProviderId(String stored) {
+    var wanted = live.info().providerId();
+    if (wanted.isEmpty() || wanted.equals(stored)) {
+      return;
+    }
+    if (stored.isEmpty()) {
+      var body = JsonNodeFactory.instance.objectNode();
+      body.putObject("spec").put("providerID", wanted);
+      client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body));
+    } else {
+      LOG.warn("--provider-id cannot replace the ID {} of node {}; drain and delete the node, and restart its agent",
+          stored, live.info().name());
+    }
   }
 
   /**

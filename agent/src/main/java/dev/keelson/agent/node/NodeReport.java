@@ -24,6 +24,9 @@ final class NodeReport {
     metadata.putObject("annotations").put(VolumeAnnotations.MANAGED_ATTACH, "true");
     var spec = node.putObject("spec");
     live.info().taints().forEach(taint -> spec.withArrayProperty("taints").add(taint.json()));
+    if (!live.info().providerId().isEmpty()) {
+      spec.put("providerID", live.info().providerId());
+    }
     node.set("status", status);
     return node;
   }

@@ -150,6 +150,11 @@ public final class AgentCommand implements Callable<Integer> {
   @Mixin
   private TaintFlag taints = new TaintFlag();
 
+  @Option(names = "--provider-id", paramLabel = "ID",
+      description = "ID of this machine at its cloud provider, for example aws:///eu-west-1a/i-0abc. It cannot be"
+          + " changed once the node has it (default: none).")
+  private String providerId = "";
+
   @Option(names = "--max-pods", paramLabel = "COUNT", defaultValue = "110",
       description = "Maximum number of pods on this node (default: ${DEFAULT-VALUE}).")
   private int podsMax;
@@ -219,7 +224,7 @@ public final class AgentCommand implements Callable<Integer> {
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
-        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), limits(), cgroups,
+        Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), providerId, limits(), cgroups,
         () -> FlagValues.of(this));
     var broken = new NodeAgent(settings, new NodeAccess(transport, everywhere), parts, life).run();
     throw new IOException("the agent cannot continue: " + broken, broken);

@@ -224,7 +224,8 @@ final class NodeAgent {
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
       RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins) throws IOException {
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(settings.limits().podsMax()),
-        settings.labels(), settings.taints(), machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
+        settings.labels(), settings.taints(), settings.providerId(),
+        machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     return parts.add(Heartbeats.start(client,
         new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),

@@ -30,6 +30,7 @@ final class NodeKeeperTest {
   private Instant now = START;
   private List<String> problems = List.of("container runtime network not ready: cni plugin not initialized");
   private Set<Pressure> pressures = Set.of();
+  private String providerId = "";
   private String boot = "boot-1";
   private Map<String, DeviceCount> devices = Map.of();
 
@@ -56,7 +57,7 @@ final class NodeKeeperTest {
   }
 
   private NodeKeeper keeper(Registration registration) {
-    var info = new NodeInfo("n1", List.of("10.0.0.1"), Map.of("cpu", "2"), Map.of(),
+    var info = new NodeInfo("n1", List.of("10.0.0.1"), Map.of("cpu", "2"), Map.of(), List.of(), providerId,
         new Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     EventRecorder recorder = (_, _, reason, _) -> events.add(reason);
     return new NodeKeeper(api, new LiveNode(info, Map.of("cpu", "1"), new MachineIds("m", "s", boot),
@@ -94,6 +95,21 @@ final class NodeKeeperTest {
     assertEquals("2026-11-21T22:00:10Z", condition("Ready").path("lastTransitionTime").asText());
     assertEquals("2026-11-21T22:00:00Z", condition("DiskPressure").path("lastTransitionTime").asText());
     assertEquals(List.of("NodeReady"), events);
+  }
+
+  private String registerAs(String id) {
+    providerId = id;
+    keeper().reportDue();
+    return api.node.orElseThrow().at("/spec/providerID").asText("none");
+  }
+
+  @Test
+  void a_provider_id_is_set_on_a_new_or_existing_node_and_never_changed() {
+    assertEquals("none", registerAs(""));
+    assertEquals("aws:///a/i-1", registerAs("aws:///a/i-1"));
+    assertEquals("aws:///a/i-1", registerAs("aws:///a/i-2"));
+    api.node = Optional.empty();
+    assertEquals("aws:///a/i-2", registerAs("aws:///a/i-2"));
   }
 
   @Test

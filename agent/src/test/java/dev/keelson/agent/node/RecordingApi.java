@@ -45,6 +45,8 @@ final class RecordingApi extends UnsupportedApi {
       }
       statuses.add((ObjectNode) patch.body().path("status"));
       patch.body().path("status").properties().forEach(field -> merge(field.getKey(), field.getValue()));
+    } else if (patch.body().path("spec") instanceof ObjectNode spec) {
+      node.orElseThrow().withObjectProperty("spec").setAll(spec);
     }
     return node.orElseThrow();
   }
