@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** Checks that the programs which the agent runs are installed, and recent enough. */
 record Programs(Path root, Probe probe, Needs needs, Distribution distribution) {
+  private static final String INSTALL_KUBECTL =
+      "install kubectl from Kubernetes' repository pkgs.k8s.io; see https://kubernetes.io/docs/tasks/tools/";
+
   /** With the Debian package of each. */
   private Map<String, String> required() {
     var packages = new LinkedHashMap<String, String>();
@@ -54,6 +57,10 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
       findings.add(Check.PROGRAMS.warning("iptables is missing, so pods with a hostPort may not start",
           distribution.install("iptables")));
     }
+    if (needs.mayServe() && !probe.hasProgram("kubectl")) {
+      findings.add(Check.PROGRAMS.warning("kubectl is missing; you need it to use the cluster from this machine",
+          INSTALL_KUBECTL));
+    }
     needs.config().agent("runtime-endpoint").map(endpoint -> endpoint.replaceFirst("^unix://", ""))
         .filter(socket -> Files.notExists(root.resolve(socket.replaceFirst("^/+", ""))))
         .ifPresent(socket -> findings.add(Check.PROGRAMS.warning("the socket " + socket + " of --runtime-endpoint does"
@@ -81,7 +88,19 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
     if (!versions.isEmpty()) {
       findings.addFirst(Check.VERSIONS.ok(String.join(", ", versions)));
     }
+    oldKubectl().ifPresent(findings::add);
     return findings;
+  }
+
+  /** Debian 12 has 1.20. A build without a version reports 0.0. */
+  private Optional<Finding> oldKubectl() throws InterruptedException {
+    if (!needs.mayServe()) {
+      return Optional.empty();
+    }
+    return probe.output("kubectl", "version", "--client").flatMap(Version::in)
+        .filter(version -> version.major() > 0 && version.isBefore(1, 27))
+        .map(version -> Check.VERSIONS.warning("kubectl " + version.text()
+            + " is older than 1.27, and lacks commands such as \"auth whoami\"", INSTALL_KUBECTL));
   }
 
   private static Optional<Finding> tooOld(String name, Version version, String install) {

@@ -85,6 +85,17 @@ final class CheckCommandTest {
   }
 
   @Test
+  void an_old_or_missing_kubectl_is_a_warning_except_on_a_node() throws Exception {
+    machine.outputs.put("kubectl version --client", "Client Version: v1.32.3\nKustomize Version: v5.5.0");
+    shows("", "0 errors, 0 warnings");
+    machine.outputs.put("kubectl version --client", "Client Version: version.Info{GitVersion:\"v1.20.2\"}");
+    shows("", "warning versions kubectl 1.20.2 is older", "pkgs.k8s.io", "exit 0");
+    machine.missingPrograms.add("kubectl");
+    shows("", "warning programs kubectl is missing", "pkgs.k8s.io", "exit 0");
+    assertFalse(shows("--as=node").contains("kubectl"));
+  }
+
+  @Test
   void an_old_containerd_matters_only_if_the_agent_runs_it() throws Exception {
     machine.outputs.put("containerd --version", "containerd github.com/containerd/containerd 1.4.13~ds1");
     shows("", "error versions containerd 1.4.13 is older than 1.6", "exit 1");
