@@ -45,6 +45,7 @@ case $prefix in
 esac
 prefix=${prefix%/}
 home=$prefix/lib/keelson
+programs_pattern="$home/((runtime/)?bin(/.*)?|lib/[^/]*[.]sh)"
 
 # systemd searches /usr and /usr/local only. With another prefix, the units go to /usr/local if systemd runs here.
 units=$prefix/lib/systemd/system
@@ -102,6 +103,25 @@ copy_tree() {
   mv "$home.new" "$home"
 }
 
+has_selinux() { selinuxenabled 2>/dev/null; }
+
+# Copies below lib/ inherit lib_t, and systemd starts an unconfined service only from bin_t.
+label_programs() {
+  # The rule survives a relabelling of the file system. Minimal systems lack semanage, and an upgrade finds the rule.
+  semanage fcontext -a -t bin_t "$programs_pattern" >/dev/null 2>&1 || true
+  chcon -R -t bin_t "$home/bin" "$home/runtime/bin" "$home"/lib/*.sh ||
+    echo "install.sh: SELinux may keep the services from starting; choose a --prefix whose files can be labelled" >&2
+}
+
+print_next_steps() {
+  # RHEL's sudo does not search /usr/local/bin, whatever the user's own PATH is.
+  case :$PATH: in
+    *:"$prefix/bin":*) invocation=keelson ;;
+    *) invocation=$prefix/bin/keelson && echo "$prefix/bin is not on the PATH; use the full path, or add it, also to sudo's secure_path." ;;
+  esac
+  [ "$event" = upgraded ] || echo "Next: sudo $invocation init, or sudo $invocation join. To uninstall: $home/install.sh --uninstall"
+}
+
 install() {
   "$source/runtime/bin/java" -version >/dev/null 2>&1 ||
     die "the Java runtime in $source does not run here; use the archive for this machine ($(uname -m), Linux with glibc)"
@@ -115,6 +135,7 @@ install() {
     "$saver/lib/system.sh" upgrading
   fi
   [ "$source" = "$home" ] || copy_tree
+  ! has_selinux || label_programs
   links | while read -r target link; do
     mkdir -p "$prefix/${link%/*}"
     ln -sfn "$home/$target" "$prefix/$link"
@@ -123,8 +144,7 @@ install() {
   "$home/lib/system.sh" $event
   rm -rf "$home.old"
   echo "Installed $("$home/bin/keelson" --version) in $home."
-  case :$PATH: in *:"$prefix/bin":*) ;; *) echo "Add $prefix/bin to your PATH." ;; esac
-  [ $event = upgraded ] || echo "Next: sudo keelson init, or sudo keelson join. To uninstall: $home/install.sh --uninstall"
+  print_next_steps
 }
 
 uninstall() {
@@ -148,6 +168,7 @@ uninstall() {
       rm -f "$units/${unit##*/}" "$units/multi-user.target.wants/${unit##*/}"
     done
   fi
+  ! has_selinux || semanage fcontext -d "$programs_pattern" >/dev/null 2>&1 || true
   unlink_all
   rm -rf "$home.new" "$home.old"
   mv "$home" "$home.old"

@@ -1,0 +1,67 @@
+package dev.keelson.dist;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The archive's install.sh, with the machine's paths moved into a directory, and programs that print their calls. */
+final class InstallScriptTest {
+  private final Path root;
+
+  InstallScriptTest(@TempDir Path directory) throws IOException {
+    root = directory.toRealPath();
+    script("archive/install.sh", Files.readString(Path.of("src/main/package/install.sh"))
+        .replaceAll("(?<=[ =-])/(etc/|run/|usr/local)", root + "$0"));
+    for (var file : List.of("bin/keelson", "runtime/bin/java", "lib/train.sh", "share/man/a", "share/zsh/a",
+        "share/bash-completion/a", "share/systemd/keelson-etcd.default")) {
+      script("archive/" + file, "");
+    }
+    script("archive/share/systemd/keelson-server.service", "ExecStart=/usr/bin/keelson server");
+    script("archive/lib/system.sh", "echo system \"$*\"");
+    script("archive/lib/purge.sh", "purge() { :; }");
+    script("bin/id", "echo 0");
+    script("bin/selinuxenabled", "exit 1");
+    script("bin/semanage", "exit 127");
+    script("bin/chcon", "echo chcon \"$*\"");
+  }
+
+  private void script(String name, String text) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
+    Files.setPosixFilePermissions(Files.writeString(root.resolve(name), "#!/bin/sh\n" + text + "\n"),
+        PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private String run(String command) throws IOException, InterruptedException {
+    var builder = new ProcessBuilder("sh", "-c", command).directory(root.toFile()).redirectErrorStream(true);
+    builder.environment().clear();
+    builder.environment().put("PATH", root.resolve("bin") + ":/usr/bin:/bin");
+    var process = builder.start();
+    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(0, process.waitFor(), output);
+    return output.replace(root.toString(), "");
+  }
+
+  @Test
+  void with_selinux_the_programs_are_labelled_before_services_start() throws Exception {
+    assertTrue(run("archive/install.sh").startsWith("system installed\n"));
+    script("bin/selinuxenabled", "");
+    var output = run("archive/install.sh").replace("/usr/local/lib/keelson/", "");
+    assertTrue(output.contains(
+        "chcon -R -t bin_t bin runtime/bin lib/purge.sh lib/system.sh lib/train.sh\nsystem upgraded\n"), output);
+  }
+
+  @Test
+  void the_next_command_has_its_full_path_if_sudo_would_not_find_it() throws Exception {
+    assertTrue(run("archive/install.sh").contains("sudo /usr/local/bin/keelson init"));
+    run("archive/install.sh --uninstall");
+    assertTrue(run("PATH=$PATH:$PWD/usr/local/bin archive/install.sh").contains("sudo keelson init"));
+  }
+}
