@@ -21,17 +21,34 @@ add_user() {
       keelson-etcd || echo "keelson: could not create the user keelson-etcd, which keelson-etcd.service needs" >&2
 }
 
+# allows ACTION UNIT: under dpkg, the administrator's policy decides. deb-systemd-invoke queries it in the same way, but
+# cannot restart a unit without waiting for it.
+allows() {
+  [ -n "${DPKG_MAINTSCRIPT_PACKAGE:-}" ] && [ -x /usr/sbin/policy-rc.d ] || return 0
+  verdict=0
+  /usr/sbin/policy-rc.d "$2" "$1" || verdict=$?
+  [ "$verdict" = 101 ] || return 0
+  if [ "$1" = start ] || systemctl --quiet is-active "$2"; then
+    echo "keelson: policy-rc.d forbids the $1 of $2; when you are ready, run: systemctl $1 $2" >&2
+  fi
+  return 1
+}
+
 # A Java process must not outlive its files: it opens jars and starts helper programs long after its own start. Pods keep
 # running while the agent restarts. etcd is ready only with a majority, so nothing waits for that.
 restart_running() {
-  systemctl try-restart keelson-server.service keelson-agent.service || true
-  systemctl try-restart --no-block keelson-etcd.service || true
+  set --
+  for unit in keelson-server.service keelson-agent.service; do
+    ! allows restart "$unit" || set -- "$@" "$unit"
+  done
+  [ $# = 0 ] || systemctl try-restart "$@" || true
+  ! allows restart keelson-etcd.service || systemctl try-restart --no-block keelson-etcd.service || true
 }
 
 # Units stay enabled when the package is removed, so a machine resumes its role when the package is installed again.
 start_enabled() {
   for unit in $units; do
-    if systemctl --quiet is-enabled "$unit" 2>/dev/null; then
+    if systemctl --quiet is-enabled "$unit" 2>/dev/null && allows start "$unit"; then
       systemctl start --no-block "$unit" || true
     fi
   done
@@ -41,7 +58,7 @@ start_training() {
   if [ "${KEELSON_AOT:-}" = off ]; then
     return
   elif has_systemd; then
-    systemctl start --no-block keelson-aot.service || true
+    ! allows start keelson-aot.service || systemctl start --no-block keelson-aot.service || true
   else
     (cd / && setsid "$home/lib/train.sh" --background </dev/null >/dev/null 2>&1 &)
   fi
@@ -95,7 +112,7 @@ case ${1:-} in
           "To remove them, install Keelson again and run: keelson reset" >&2
       fi
       for unit in $units; do
-        systemctl stop "$unit" 2>/dev/null || true
+        ! allows stop "$unit" || systemctl stop "$unit" 2>/dev/null || true
         systemctl reset-failed "$unit" 2>/dev/null || true
       done
     fi

@@ -31,7 +31,8 @@ final class UpgradeBackupTest {
   }
 
   private String moved(String name) throws IOException {
-    return Files.readString(Path.of("src/main/package", name)).replaceAll("(?<=[ =])/(etc|run|usr/lib)/", root + "$0");
+    return Files.readString(Path.of("src/main/package", name))
+        .replaceAll("(?<=[ =])/(etc|run|usr/lib|usr/sbin)/", root + "$0");
   }
 
   private void script(String name, String text) throws IOException {
@@ -74,5 +75,16 @@ final class UpgradeBackupTest {
     assertEquals(BACKUP_THEN_RESTART.subList(0, 1), calls());
     upgrade(0, "export KEELSON_BACKUP=off; ./prerm upgrade");
     assertEquals(List.of("restart"), calls());
+  }
+
+  @Test
+  void under_dpkg_the_local_policy_can_forbid_the_restart() throws Exception {
+    script("usr/sbin/policy-rc.d", "#!/bin/sh\n[ \"$*\" != 'keelson-server.service restart' ] || exit 101\n");
+    var output = upgrade(0, "export DPKG_MAINTSCRIPT_PACKAGE=keelson");
+    assertTrue(output.contains("run: systemctl restart keelson-server.service"), output);
+    assertEquals(BACKUP_THEN_RESTART.subList(0, 1), calls());
+    script("usr/sbin/policy-rc.d", "#!/bin/sh\nexit 104\n");
+    upgrade(0, "export DPKG_MAINTSCRIPT_PACKAGE=keelson");
+    assertEquals(BACKUP_THEN_RESTART, calls());
   }
 }
