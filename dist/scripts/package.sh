@@ -91,6 +91,7 @@ write_tar() {
   cp -a "$tree" "$root"
   install -m 755 $sources/install.sh "$root"
   install -m 644 $sources/purge.sh "$root/lib"
+  install -m 644 $sources/needrestart.conf "$root/share"
   tar -C "$work/tar" --create --format=gnu --sort=name --owner=0 --group=0 --numeric-owner \
     --mtime="@$SOURCE_DATE_EPOCH" "$name" | gzip -4n >"$work/$name.tar.gz"
 }
@@ -107,6 +108,7 @@ lay_out_deb() {
   mv "$share"/systemd/*.service "$usr/lib/systemd/system"
   ln -s ../keelson-aot.service "$usr/lib/systemd/system/multi-user.target.wants"
   mv "$share/systemd/keelson-etcd.default" "$1/etc/default/keelson-etcd"
+  install -D -m 644 $sources/needrestart.conf "$1/etc/needrestart/conf.d/keelson.conf"
   rmdir "$share"/{zsh,systemd}
   install -m 644 "$share"/doc/* $sources/debian/copyright "$usr/share/doc/keelson"
   printf 'keelson (%s) unstable; urgency=medium\n\n  * Keelson %s.\n\n -- %s  %s\n' "$version" "$version" \
@@ -128,7 +130,7 @@ write_deb() {
       >"$control/$script"
     chmod 755 "$control/$script"
   done
-  echo /etc/default/keelson-etcd >"$control/conffiles"
+  (cd "$root" && find etc -type f -printf '/%p\n' | sort) >"$control/conffiles"
   (cd "$root" && find usr -type f -print0 | sort -z | xargs -0 md5sum) >"$control/md5sums"
   mv "$control" "$root/DEBIAN"
   chmod -R g-s "$root"

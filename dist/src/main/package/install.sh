@@ -45,6 +45,7 @@ case $prefix in
 esac
 prefix=${prefix%/}
 home=$prefix/lib/keelson
+needrestart=/etc/needrestart/conf.d/keelson.conf
 programs_pattern="$home/((runtime/)?bin(/.*)?|lib/[^/]*[.]sh)"
 
 # systemd searches /usr and /usr/local only. With another prefix, the units go to /usr/local if systemd runs here.
@@ -85,6 +86,9 @@ install_units() {
   if [ $KEELSON_UNITS = yes ] && [ ! -e /etc/default/keelson-etcd ]; then
     mkdir -p /etc/default
     cp "$home/share/systemd/keelson-etcd.default" /etc/default/keelson-etcd
+  fi
+  if [ $KEELSON_UNITS = yes ] && [ -d "${needrestart%/*}" ] && [ ! -e "$needrestart" ]; then
+    cp "$home/share/needrestart.conf" "$needrestart"
   fi
 }
 
@@ -162,6 +166,7 @@ uninstall() {
     . "$home/lib/purge.sh"
     purge
     ! cmp -s "$home/share/systemd/keelson-etcd.default" /etc/default/keelson-etcd || rm /etc/default/keelson-etcd
+    ! cmp -s "$home/share/needrestart.conf" "$needrestart" || rm "$needrestart"
   fi
   if [ $KEELSON_UNITS = yes ] || [ "$units" = "$prefix/lib/systemd/system" ]; then
     for unit in "$home"/share/systemd/*.service; do

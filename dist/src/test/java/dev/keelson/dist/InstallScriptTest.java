@@ -64,4 +64,15 @@ final class InstallScriptTest {
     run("archive/install.sh --uninstall");
     assertTrue(run("PATH=$PATH:$PWD/usr/local/bin archive/install.sh").contains("sudo keelson init"));
   }
+
+  @Test
+  void needrestart_leaves_the_services_alone_until_they_are_uninstalled() throws Exception {
+    Files.copy(Path.of("src/main/package/needrestart.conf"), root.resolve("archive/share/needrestart.conf"));
+    run("mkdir -p etc/needrestart/conf.d && archive/install.sh");
+    assertEquals("0", run("""
+        perl -e 'do "./etc/needrestart/conf.d/keelson.conf"; $rules = $nrconf{override_rc};
+          print map { $rules->{$_} } grep { "keelson-server.service" =~ $_ } keys %$rules'"""));
+    run("archive/install.sh --uninstall");
+    assertEquals("", run("ls etc/needrestart/conf.d"));
+  }
 }
