@@ -60,11 +60,15 @@ public final class ConfigOption implements IExecutionStrategy {
   }
 
   private int execute(Program program, ParseResult parsed, ParseResult command) {
-    var config = MachineConfig.read(command.matchedOption(NAME).<Path>getValue());
+    Path file = command.matchedOption(NAME).getValue();
+    var config = MachineConfig.read(file);
     var given = given(program, command);
     var values = new LinkedHashMap<>(config.values(program));
     values.values().removeIf(value -> given.contains(value.key().name()) || hasVariable(value.key()));
     MachineConfig.checkRules(values.values());
+    if (!given.contains(Keys.DATA_DIR) && Keys.find(program, Keys.DATA_DIR).filter(this::hasVariable).isEmpty()) {
+      requireData(program, file, config);
+    }
     // Directly after the command's name: at the end, a flag that lacks its value would take one of these.
     var arguments = new ArrayList<>(parsed.expandedArgs());
     arguments.addAll(arguments.indexOf(program.command()) + 1, MachineConfig.flags(values.values()));
@@ -79,6 +83,17 @@ public final class ConfigOption implements IExecutionStrategy {
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof ConfigException invalid
           ? MachineConfig.locate(values, invalid).map(RuntimeException.class::cast).orElse(failed) : failed;
+    }
+  }
+
+  private static void requireData(Program program, Path file, MachineConfig config) {
+    boolean isGenerated = config.text().startsWith(DataGuard.GENERATED);
+    var data = config.values(program).get(Keys.DATA_DIR);
+    if (data != null) {
+      new DataGuard(file, program, Path.of(data.text())).beforeStart(isGenerated);
+    } else if (isGenerated && program == Program.SERVER) {
+      throw new UserError("this machine was set up as a node only, so a server would create a second cluster: run"
+          + " \"systemctl stop keelson-server\", or \"keelson join --as=server\" to make it a server");
     }
   }
 

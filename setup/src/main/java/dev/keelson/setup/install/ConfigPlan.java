@@ -7,6 +7,7 @@ import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.value.IpNumber;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.setup.config.DataGuard;
 import dev.keelson.setup.config.Key;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
@@ -29,11 +30,10 @@ import java.util.Optional;
 final class ConfigPlan {
   static final String SERVICE_RANGE = "service-cluster-ip-range";
 
-  private static final String MARK = "# Written by keelson init or keelson join.";
-  static final String HEADER = MARK + """
+  static final String HEADER = DataGuard.GENERATED + """
 
       # Keys are the flags of "keelson server" and "keelson agent". A key at the top goes to each program that has it.
-      # Files in config.yaml.d/ override this one. After a change: systemctl restart keelson-server keelson-agent
+      # Files in config.yaml.d/ override this one. After a change: systemctl try-restart keelson-server keelson-agent
       # Names, addresses and data directories must stay as they are. The tokens in this file are secret.
       """;
   private static final String PEER_PORT = "2380";
@@ -90,7 +90,7 @@ final class ConfigPlan {
   }
 
   private boolean isOurs() {
-    return stored.text().startsWith(MARK);
+    return stored.text().startsWith(DataGuard.GENERATED);
   }
 
   /**

@@ -47,6 +47,11 @@ final class ExistingSetup {
       throw new UserError(files.serverData() + " has the data of a server that was started by hand: to keep it, write"
           + " its flags into " + layout.config() + "; otherwise " + RESET);
     }
+    // Scripts repeat init, so that is no request for a new cluster.
+    var guard = files.guard(layout, Program.SERVER);
+    if (role != Role.JOINING_SERVER && config.agent(Keys.JOIN).isPresent() && guard.isLost()) {
+      throw guard.missing();
+    }
     if (role == Role.FIRST_SERVER && action == Action.SET_UP && hasJoined()) {
       throw new UserError("this machine has joined a cluster, or is configured to: to finish that, run \"keelson join"
           + (files.isServer() ? " --as=server" : "") + "\"; to create a new cluster, " + RESET);

@@ -184,6 +184,7 @@ final class Installer {
     var now = host.now();
     var agentStart = units.start(Program.AGENT) ? now : Instant.EPOCH;
     new Readiness(plan, cluster, units, progress, request.timeout()).await(agentStart);
+    updateGuards(plan);
     summarize(plan, true);
   }
 
@@ -234,6 +235,13 @@ final class Installer {
       if (hasChanged(plan, program)) {
         host.write(files.fingerprint(program), fingerprint(plan, program));
       }
+    }
+    updateGuards(plan);
+  }
+
+  private void updateGuards(Plan plan) throws IOException {
+    for (var program : plan.role().programs()) {
+      plan.files().guard(layout, program).update();
     }
   }
 

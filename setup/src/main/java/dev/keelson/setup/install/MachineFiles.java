@@ -8,6 +8,7 @@ import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.setup.config.DataGuard;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
@@ -41,7 +42,11 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
 
   /** A hash of the settings with which init or join last started the program. */
   Path fingerprint(Program program) {
-    return data(program).resolve("settings.sha256");
+    return data(program).resolve(DataGuard.FINGERPRINT);
+  }
+
+  DataGuard guard(MachineLayout layout, Program program) {
+    return new DataGuard(layout.config(), program, data(program));
   }
 
   Path serverToken() {

@@ -2,6 +2,8 @@ package dev.keelson.setup.reset;
 
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.program.NodeReset;
+import dev.keelson.setup.config.DataGuard;
+import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Installation;
 import java.io.IOException;
@@ -92,6 +94,11 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
 
   /** The main file goes last: it names the other directories, in case the command has to run again. */
   void deleteConfiguration() throws IOException {
+    for (var program : Program.values()) {
+      var marker = DataGuard.marker(layout.config(), program);
+      files.delete(Path.of(marker + ".new"));
+      files.delete(marker);
+    }
     for (var path : List.of(layout.registries(), Path.of(layout.config() + ".new"), layout.dropIns(),
         layout.config())) {
       files.delete(path);

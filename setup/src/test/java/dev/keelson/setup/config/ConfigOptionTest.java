@@ -96,4 +96,35 @@ final class ConfigOptionTest {
     assertEquals(0, run("nonsense", Map.of(), "agent", "--help"));
     assertTrue(printed.toString().contains("--config=FILE"), printed::toString);
   }
+
+  @Test
+  void a_generated_configuration_starts_nothing_in_a_directory_that_was_not_prepared() throws IOException {
+    for (var program : List.of("server", "agent")) {
+      var data = Files.createDirectory(directory.resolve(program));
+      var config = program + ":\n  data-dir: " + data + "\n";
+      assertEquals(0, run(config, Map.of(), program), printed::toString);
+      memberFlags.clear();
+      assertEquals(1, run(DataGuard.GENERATED + "\n" + config, Map.of(), program));
+      assertTrue(printed.toString().contains(data + ": mount its disk"), printed::toString);
+      Files.createFile(data.resolve(DataGuard.FINGERPRINT));
+      assertEquals(0, run(DataGuard.GENERATED + "\n" + config, Map.of(), program), printed::toString);
+    }
+  }
+
+  @Test
+  void a_server_that_has_had_a_member_does_not_start_without_it() throws IOException {
+    var store = Files.createDirectories(directory.resolve("member/store"));
+    Files.createFile(directory.resolve(DataGuard.FINGERPRINT));
+    var config = "server:\n  data-dir: " + directory + "\n";
+    assertEquals(0, run(config, Map.of(), "server"), printed::toString);
+    Files.delete(store);
+    assertEquals(1, run(config, Map.of(), "server"));
+    assertTrue(printed.toString().contains("was set up before"), printed::toString);
+  }
+
+  @Test
+  void the_configuration_of_a_node_starts_no_server() throws IOException {
+    assertEquals(1, run(DataGuard.GENERATED + "\nnode-name: n\n", Map.of(), "server"));
+    assertTrue(printed.toString().contains("as a node only"), printed::toString);
+  }
 }

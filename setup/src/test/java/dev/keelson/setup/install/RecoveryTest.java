@@ -425,4 +425,13 @@ final class RecoveryTest {
     assertTrue(new Successor(machine.layout.serverData()).get("last write").isPresent());
     assertEquals(Optional.of("https://10.0.0.20:2380"), machine.config().server("listen-peer-urls"));
   }
+
+  @Test
+  void without_its_member_a_server_refuses_init_and_can_be_restored() throws Exception {
+    machine.run("restore", backup, tokenFlag);
+    Files.move(machine.layout.serverData().resolve("member"), directory.resolve("unmounted"));
+    refused("mount its disk", "init");
+    machine.run("restore", backup, tokenFlag);
+    assertRestored();
+  }
 }

@@ -1,0 +1,80 @@
+package dev.keelson.setup.config;
+
+import dev.keelson.api.etcd.local.NewMember;
+import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.UserError;
+import dev.keelson.orchestrator.pki.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Keeps a program of a machine that was set up from starting without its data, as when a disk is not mounted. A server
+ * would create a second cluster, and an agent would lose its local volumes. The evidence of the setup is a marker file
+ * beside the configuration, because that is not on the data disk.
+ *
+ * @param config the main configuration file
+ * @param data the program's data directory
+ */
+public record DataGuard(Path config, Program program, Path data) {
+  /** The first line of a configuration file that init or join has created. */
+  public static final String GENERATED = "# Written by keelson init or keelson join.";
+  /** The file that init and join write into a data directory before they start its program. */
+  public static final String FINGERPRINT = "settings.sha256";
+
+  /** Exists once the program has had data. */
+  public static Path marker(Path config, Program program) {
+    return Path.of(config + "." + program.command() + "-initialized");
+  }
+
+  /** Throws a UserError if the data is gone. Machines of earlier releases get their marker here. */
+  void beforeStart(boolean isConfigGenerated) {
+    if (!hasData() && (isMarked() || (isConfigGenerated && !hasFingerprint()))) {
+      throw missing();
+    }
+    try {
+      if (hasFingerprint() && hasData()) {
+        update();
+      }
+    } catch (IOException unwritable) { // a full or read-only root disk must not stop the program
+      System.err.println("Failed to record that this machine is set up: " + Causes.of(unwritable));
+    }
+  }
+
+  /** Accepts the present state of the directory: if it has no data, the program may create it. */
+  public void update() throws IOException {
+    if (!hasData()) {
+      Files.deleteIfExists(marker(config, program));
+    } else if (!isMarked()) {
+      WholeFile.writeSecret(marker(config, program),
+          "While this file exists, keelson " + program.command() + " does not start without its data.\n");
+    }
+  }
+
+  /** Whether the program has had data, and has none now. */
+  public boolean isLost() {
+    return isMarked() && !hasData();
+  }
+
+  public UserError missing() {
+    return new UserError("this machine was set up before, but the " + program.command() + "'s data is not in " + data
+        + ": mount its disk. If the data is lost, " + (program == Program.AGENT
+            ? "run \"keelson rejoin TOKEN@URL\""
+            : "run \"keelson remove NAME\" on another server, then \"keelson reset\" and \"keelson join --as=server\""
+                + " here; on an only server, run \"keelson restore FILE\", or \"keelson reset\" to start again"));
+  }
+
+  /** A directory that this user cannot read is left for the program to report. */
+  private boolean hasData() {
+    return (Files.exists(data) && !Files.isReadable(data))
+        || (program == Program.SERVER ? NewMember.exists(data) : hasFingerprint() || Files.exists(data.resolve("pki")));
+  }
+
+  private boolean hasFingerprint() {
+    return Files.exists(data.resolve(FINGERPRINT));
+  }
+
+  private boolean isMarked() {
+    return Files.exists(marker(config, program));
+  }
+}
