@@ -21,14 +21,15 @@ import java.util.regex.Pattern;
  * @param notices gets a sentence for each directory that is not empty afterwards
  */
 record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> notices) {
-  private static final List<String> SERVER_ENTRIES = List.of("member", "fixtures", "restoring");
+  private static final List<String> SERVER_ENTRIES =
+      List.of("member", "member.discarded", "fixtures", "restoring", DataGuard.FINGERPRINT);
   /** Directories that may be on a disk of their own, and hold no data of users. */
   private static final List<String> MOUNTABLE = List.of("member", "containerd", "pods");
   /** With the drafts that a killed process leaves. */
   private static final Pattern KEYS = Pattern.compile("((ca|apiserver|peer|front-proxy-ca|front-proxy-client)"
       + "(-next|-previous|-cross)?\\.(crt|key)|sa(-next|-previous)?\\.(key|pub)|encryption-config\\.yaml"
       + "|keys-generation|\\.pending-keys|(admin|controller-manager|scheduler)\\.conf|server-token|initial-node-token"
-      + "|join-state\\.json|\\.lock)(\\.new)?");
+      + "|node-token|apiserver\\.san|join-state\\.json|\\.lock)(\\.new)?");
   /** Ratis names the directory of a log after the group's UUID. */
   private static final Pattern LOG = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -67,6 +68,7 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
   void deleteAgent(Path data) throws IOException {
     // Without the lock, no agent has run there; "keelson init" may have stored credentials and nothing else.
     boolean used = data.equals(layout.agentData()) || Files.exists(data.resolve("lock"));
+    deleteEntries(data, List.of(DataGuard.FINGERPRINT));
     deleteEntries(data, used ? NodeReset.DATA_ENTRIES : List.of());
     if (!used) {
       files.empty(data.resolve("pki"), entry -> entry.toString().endsWith(".kubeconfig"));
@@ -76,6 +78,10 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
 
   private void deleteEntries(Path directory, List<String> names) throws IOException {
     for (var name : Files.isDirectory(directory) ? names : List.<String>of()) {
+      var draft = directory.resolve(name + ".new");
+      if (Files.isRegularFile(draft, LinkOption.NOFOLLOW_LINKS)) {
+        files.delete(draft);
+      }
       var entry = directory.resolve(name);
       if (MOUNTABLE.contains(name) && files.isMountPoint(entry)) {
         files.empty(entry, _ -> true);

@@ -106,4 +106,13 @@ final class DataDirectoriesTest {
     assertEquals(List.of("mine/file", "var/lib/keelson", "var/lib/keelson-agent/containerd",
         "var/lib/keelson-agent/volumes/disk/file"), reset(""));
   }
+
+  @Test
+  void the_files_of_the_setup_commands_and_drafts_are_deleted_from_any_directory() throws IOException {
+    create("srv/settings.sha256", "srv/member.discarded/lock", "srv/pki/node-token", "srv/pki/apiserver.san",
+        "node/lock", "node/settings.sha256", "node/servers.json.new", "etc/keelson/config.yaml.server-initialized",
+        "etc/keelson/config.yaml.agent-initialized");
+    assertEquals(List.of(), reset("server:\n  data-dir: srv\nagent:\n  data-dir: node\n"));
+    assertEquals(List.of(), notices);
+  }
 }
