@@ -19,6 +19,7 @@ import java.util.Optional;
  * files. It is deleted with the member, so a new or restored one takes a backup at once.
  */
 public final class BackupState {
+  private static final String DISK = "disk.json";
   private static final Duration LOCK_RETRY = Duration.ofMillis(200);
 
   private final Path member;
@@ -77,6 +78,20 @@ public final class BackupState {
 
   void record(Failure failure) throws IOException {
     write("failure.json", failure);
+  }
+
+  void record(BackupDisk disk) throws IOException {
+    write(DISK, disk);
+  }
+
+  /** Throws a UserError if the last backup in that directory is gone together with its file system. */
+  void requireDisk(Path target) throws IOException {
+    var disk = read(DISK, BackupDisk.class);
+    if (disk.isPresent() && disk.get().isMissingFor(target)
+        && lastGood().filter(good -> Files.exists(Path.of(good.file()))).isEmpty()) {
+      throw new UserError("the disk of the backup directory " + target + " is not mounted at " + disk.get().mountPoint()
+          + ": mount it, or delete " + directory.resolve(DISK) + " to save backups without it");
+    }
   }
 
   void clearFailure() throws IOException {

@@ -85,8 +85,12 @@ public final class Saver {
       var secret = files.requireSecret();
       var contents = files.contents();
       var fingerprint = fingerprint(targets, secret, contents);
-      saved = write(targets.directory().directory(), secret, contents, reason,
-          (draft, name) -> draft.keepAs(name).toString());
+      var directory = targets.directory().directory();
+      state.requireDisk(directory);
+      saved = write(directory, secret, contents, reason, (draft, name) -> draft.keepAs(name).toString());
+      if (recordsFailure) {
+        state.record(BackupDisk.of(directory));
+      }
       state.record(new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint));
     } catch (IOException | RuntimeException failed) {
       throw recordsFailure ? recorded(failed, false) : worded(failed, "");

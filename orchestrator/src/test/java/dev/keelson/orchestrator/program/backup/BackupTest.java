@@ -287,4 +287,24 @@ final class BackupTest {
   private static ScheduleFlags flags(String... words) {
     return CommandLine.populateCommand(new ScheduleFlags(), words);
   }
+
+  @Test
+  void a_directory_that_was_emptied_gets_backups_unless_its_disk_is_missing() throws Exception {
+    Files.delete(server.save());
+    Files.delete(server.save());
+    new BackupState(server.data).record(new BackupDisk(server.backups.toString(), server.backups.toString()));
+    refused("is not mounted at " + server.backups, () -> server.save());
+    assertEquals(List.of(), server.backupFiles());
+  }
+
+  @Test
+  void a_backup_with_a_future_date_neither_stops_the_schedule_nor_outlives_newer_ones() throws Exception {
+    var schedule = schedule("--backup-keep=1");
+    tickAfter(Duration.ofDays(400), schedule);
+    var future = server.backupFiles().getFirst();
+    server.put("key", Bytes.utf8("value"));
+    tickAfter(Duration.ofDays(-400), schedule);
+    assertEquals(1, server.backupFiles().size());
+    assertFalse(Files.exists(future));
+  }
 }
