@@ -144,6 +144,26 @@ class SnapshotTest {
   }
 
   @Test
+  void an_empty_pointer_deletes_no_state() throws IOException {
+    driver.close();
+    var store = directory.resolve("store");
+    var second = Files.createDirectory(store.resolve("state-2"));
+    Files.writeString(store.resolve("live"), "");
+    assertThrows(IOException.class, () -> StoreDirectory.open(store));
+    Files.delete(second);
+    assertEquals(store.resolve("state-1"), StoreDirectory.open(store).live());
+    assertTrue(Files.exists(store.resolve("state-1/CURRENT")));
+  }
+
+  @Test
+  void a_damaged_state_is_reported_with_the_remedy() throws IOException {
+    driver.close();
+    Files.writeString(directory.resolve("store/state-1/CURRENT"), "MANI");
+    var refused = assertThrows(IOException.class, () -> new StoreDriver(directory.resolve("store")));
+    assertTrue(String.valueOf(refused.getMessage()).contains("restore a backup"), refused::getMessage);
+  }
+
+  @Test
   void a_missing_state_is_not_taken_for_a_new_store() throws IOException {
     driver.close();
     StoreDirectory.delete(directory.resolve("store/state-1"));

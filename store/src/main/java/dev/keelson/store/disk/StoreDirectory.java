@@ -41,6 +41,13 @@ public final class StoreDirectory {
       PrivateFiles.create(directory.resolve(STATE_PREFIX + 1));
       point(directory, STATE_PREFIX + 1);
     }
+    if (STATE_PREFIX.startsWith(Files.readString(pointer).trim())) { // empty, zeroed or cut short
+      if (states.size() != 1) {
+        throw new IOException("the file " + pointer + " is damaged. It names one of " + states + " as the current"
+            + " state: write that name into the file, or replace this member");
+      }
+      point(directory, states.getFirst().getFileName().toString());
+    }
     var home = new StoreDirectory(directory, directory.resolve(Files.readString(pointer).strip()));
     if (!Files.isDirectory(home.live)) {
       throw new IOException("the store in " + directory + " is missing its state directory " + home.live

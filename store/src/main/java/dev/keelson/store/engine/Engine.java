@@ -16,6 +16,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -58,8 +59,17 @@ public final class Engine {
       return new Engine(directory, tuning, RocksDB.open(tuning.options(), directory.toString()));
     } catch (RocksDBException e) {
       tuning.close();
-      throw new IOException("cannot open the store in " + directory + ": " + e.getMessage(), e);
+      throw new IOException("cannot open the store in " + directory + ": " + withRemedy(e), e);
     }
+  }
+
+  private static String withRemedy(RocksDBException failure) {
+    var cause = String.valueOf(failure.getMessage()).replace('\n', ' ').strip();
+    var status = failure.getStatus();
+    return status == null || status.getCode() != Status.Code.Corruption ? cause
+        : cause + "; the store is damaged: if the other members are healthy, replace this one (for a server: \"keelson"
+            + " remove\", \"keelson reset\", \"keelson join --as=server\"); otherwise restore a backup (\"keelson"
+            + " restore FILE\") or a snapshot (\"keelson-etcdutl snapshot restore\")";
   }
 
   /** Reads one row of a database that no process has open, such as a checkpoint; null if it does not exist. */

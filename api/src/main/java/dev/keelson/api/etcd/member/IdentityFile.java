@@ -35,6 +35,9 @@ final class IdentityFile {
     }
     List<String> lines = Files.readAllLines(path, StandardCharsets.UTF_8);
     try {
+      if (lines.isEmpty() || FORMAT_LINE.startsWith(lines.getFirst().trim())) {
+        throw new IllegalArgumentException("it is empty or cut short");
+      }
       var _ = format(lines.get(0));
       return Optional.of(identity(lines));
     } catch (IndexOutOfBoundsException | IllegalArgumentException damaged) {

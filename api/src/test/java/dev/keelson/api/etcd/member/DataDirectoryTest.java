@@ -133,4 +133,11 @@ class DataDirectoryTest {
       assertTrue(String.valueOf(refused.getMessage()).contains("was written by etcd itself"), refused.getMessage());
     }
   }
+
+  @Test
+  void a_short_identity_is_not_taken_for_another_format() throws IOException {
+    Files.writeString(Files.createDirectories(path.resolve("member")).resolve("identity"), "keelson-da");
+    var refused = assertThrows(DirectoryException.class, () -> DataDirectory.unlocked(path).identity());
+    assertTrue(String.valueOf(refused.getMessage()).contains("cut short; restore it"), refused::getMessage);
+  }
 }
