@@ -86,6 +86,7 @@ final class ServerStart {
   Started openStore(Closer closing) throws IOException, DirectoryException, InterruptedException {
     settings.notices().forEach(LOG::warn);
     new StoreExposure(settings).warnings(options.insecureClientUrls()).forEach(LOG::warn);
+    FileRepair.run(settings.member().dataDirectory(), certDir);
     TokenRegistration.checkFiles(certDir);
     var started = startMember(closing);
     retry(started, "compare this server's keys with the cluster's", () -> checkKeys(started));

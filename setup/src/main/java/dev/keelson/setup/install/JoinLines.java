@@ -1,5 +1,6 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -52,7 +53,7 @@ final class JoinLines {
   /** For a server that runs. Replaces the node token if it has expired, or is about to. */
   String current() throws IOException, InterruptedException {
     var files = plan.files();
-    var token = JoinToken.read(files.nodeToken());
+    var token = JoinToken.parse(TextFile.textIfExists(files.nodeToken()).strip());
     var expiry = token.isEmpty() ? Optional.<Instant>empty() : cluster.expiry(files, token.get());
     if (expiry.filter(host.now().plus(NODE_TOKEN_LEFT_MIN)::isBefore).isEmpty()) {
       expiry = Optional.of(host.now().plus(NODE_TOKEN_LIFETIME));

@@ -94,9 +94,13 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
 
   /** Empty before the server has its keys. */
   List<X509Certificate> serverAuthorities() throws IOException {
-    var admin = Kubeconfig.read(adminKubeconfig);
-    if (admin.isPresent()) {
-      return admin.get().authorities();
+    try {
+      var admin = Kubeconfig.read(adminKubeconfig);
+      if (admin.isPresent()) {
+        return admin.get().authorities();
+      }
+    } catch (IOException damaged) {
+      // The server writes it again when it starts, so it must not prevent a restore.
     }
     return Files.exists(pki.resolve("ca.crt")) ? Certificates.read(pki.resolve("ca.crt")) : List.of();
   }

@@ -487,4 +487,13 @@ final class InstallerTest {
         assertThrows(UserError.class, () -> machine.run("join", nodeTicket, "--timeout=90s")).getMessage());
     assertTrue(message.startsWith("timed out after 1m30s waiting for node m2: the runtime is down"), message);
   }
+
+  @Test
+  void init_again_is_not_stopped_by_an_empty_node_token_or_kubeconfig() throws Exception {
+    machine.run("init");
+    Files.writeString(machine.layout.pki().resolve("node-token"), "");
+    Files.writeString(machine.layout.adminKubeconfig(), "");
+    Files.copy(directory.resolve("cluster/ca.crt"), machine.layout.pki().resolve("ca.crt"));
+    assertTrue(machine.accepts(token(joinLines(machine.run("init")).getLast())));
+  }
 }

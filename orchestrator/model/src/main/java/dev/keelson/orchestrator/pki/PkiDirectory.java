@@ -101,8 +101,8 @@ public final class PkiDirectory {
    */
   public void ensurePeer(ServingNames names) throws IOException {
     try (var _ = SharedKeyFiles.lock(directory)) {
-      var there = read(PEER);
       boolean signs = Files.exists(directory.resolve(AUTHORITY + ".key"));
+      var there = readIssued(PEER, AUTHORITY);
       if (!signs && Files.exists(directory.resolve(AUTHORITY + ".crt"))) {
         if (there.isEmpty()) {
           throw new IOException(directory + " has ca.crt without ca.key: copy that key too, or give this member"
@@ -136,7 +136,7 @@ public final class PkiDirectory {
 
   /** That of this directory. */
   private FrontProxy frontProxy() throws IOException {
-    var own = read(FrontProxy.NAME);
+    var own = readIssued(FrontProxy.NAME, FRONT_PROXY_AUTHORITY);
     if (own.isPresent() && isKeyElsewhere(FRONT_PROXY_AUTHORITY)) {
       return new FrontProxy(own.get(), Certificates.read(directory.resolve(FRONT_PROXY_AUTHORITY + ".crt")), List.of());
     }
@@ -152,12 +152,27 @@ public final class PkiDirectory {
     var signer = keys.signer().orElseThrow(
         () -> new IOException("cannot create " + file + ": the key of the cluster's CA is not in " + directory));
     try (var _ = SharedKeyFiles.lock(directory)) {
-      var there = Kubeconfig.read(file);
+      var there = readKubeconfig(file);
       if (there.isEmpty() || !there.get().isFor(server, keys.rootAuthorities(), user)
           || !isSound(there.get().identity(), signer.certificate())) {
         var identity = issuer.identity(signer, user);
         WholeFile.writeSecret(file, new Kubeconfig(server, keys.rootAuthorities(), user.commonName(), identity).yaml());
       }
+    }
+  }
+
+  /** Empty if it is damaged. A file in another directory may hold the operator's other credentials, and is kept. */
+  private Optional<Kubeconfig> readKubeconfig(Path file) throws IOException {
+    var text = TextFile.textIfExists(file);
+    boolean isOwn = file.startsWith(directory) || text.isEmpty();
+    try {
+      // Unlike kubectl, Java decodes base64 that has lost its last characters.
+      return Kubeconfig.read(file).filter(_ -> !isOwn || text.endsWith("\n"));
+    } catch (IOException damaged) {
+      if (isOwn) {
+        return Optional.empty();
+      }
+      throw new IOException(damaged.getMessage() + "; delete the file, and the server writes a new one", damaged);
     }
   }
 
@@ -219,7 +234,7 @@ public final class PkiDirectory {
 
   /** Names that other servers put into the certificate stay in it. */
   private Identity serving(Identity authority, ServingNames names) throws IOException {
-    var there = read(SERVING);
+    var there = readIssued(SERVING, AUTHORITY);
     if (there.isEmpty()) {
       return write(SERVING, issuer.identity(authority, CertificateForm.server(SERVING_NAME, names)));
     }
@@ -245,6 +260,19 @@ public final class PkiDirectory {
     return Files.exists(certificateFile) && Files.exists(keyFile)
         ? Optional.of(Identity.read(certificateFile, keyFile))
         : Optional.empty();
+  }
+
+  /** Empty also if a file is damaged, and that CA can issue another certificate. */
+  private Optional<Identity> readIssued(String name, String authority) throws IOException {
+    try {
+      return read(name);
+    } catch (IOException damaged) {
+      if (Files.isReadable(directory.resolve(authority + ".key"))) {
+        return Optional.empty();
+      }
+      throw new IOException(damaged.getMessage() + "; replace " + name + ".crt and " + name + ".key, or provide "
+          + authority + ".key, so that the server issues them", damaged);
+    }
   }
 
   /** The old certificate is deleted first, because a key without a certificate is ignored. */

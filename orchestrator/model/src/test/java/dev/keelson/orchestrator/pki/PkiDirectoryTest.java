@@ -265,6 +265,43 @@ class PkiDirectoryTest {
     assertTrue(refused.toString().contains("nowhere.crt"), refused::toString);
   }
 
+  @Test
+  void derived_files_that_are_empty_or_short_are_written_again() throws Exception {
+    startServer();
+    for (var name : List.of("apiserver.crt", "apiserver.key", "front-proxy-client.crt", "front-proxy-client.key",
+        "peer.crt", "peer.key", "sa.pub", "admin.conf")) {
+      var file = directory.resolve(name);
+      var whole = Files.readString(file);
+      for (int length : List.of(0, whole.length() / 2, whole.length() - 2)) {
+        Files.writeString(file, whole.substring(0, length));
+        startServer();
+        assertNotEquals(whole.substring(0, length), Files.readString(file), name);
+      }
+    }
+  }
+
+  @Test
+  void shared_keys_that_are_empty_or_short_are_named_with_the_remedy() throws Exception {
+    startServer();
+    for (var name : List.of("ca.crt", "ca.key", "front-proxy-ca.key", "sa.key")) {
+      var file = directory.resolve(name);
+      var whole = Files.readString(file);
+      for (int length : List.of(0, 5, whole.length() / 2)) {
+        Files.writeString(file, whole.substring(0, length));
+        assertEquals(file + " is empty or cut short: " + TruncatedKeys.REMEDY,
+            assertThrows(IOException.class, this::startServer).getMessage());
+      }
+      Files.writeString(file, whole);
+    }
+  }
+
+  private void startServer() throws IOException {
+    TruncatedKeys.repair(directory);
+    var keys = at(START).ensure(KeyFlags.NONE, NAMES);
+    at(START).ensurePeer(NAMES);
+    at(START).ensureKubeconfig(directory.resolve("admin.conf"), "https://127.0.0.1:6443", keys, ADMIN);
+  }
+
   private PkiDirectory at(Instant now) {
     var clock = InstantSource.fixed(now);
     return new PkiDirectory(directory, new Issuer(clock, new SecureRandom()), clock);

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.encryption.ConfigReload;
 import dev.keelson.orchestrator.encryption.Encryption;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
+import dev.keelson.orchestrator.pki.TruncatedKeys;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,11 @@ public final class EncryptionFlags {
     if (file != null) {
       return EncryptionConfig.read(file);
     }
-    return Files.notExists(managed) ? EncryptionConfig.NONE : EncryptionConfig.read(managed);
+    try {
+      return Files.notExists(managed) ? EncryptionConfig.NONE : EncryptionConfig.read(managed);
+    } catch (IOException damaged) {
+      throw new IOException(damaged.getMessage() + "; " + TruncatedKeys.REMEDY, damaged);
+    }
   }
 
   /** Applies the configuration to the history, and starts to follow the operator's file if the flags ask for that. */

@@ -1,12 +1,14 @@
 package dev.keelson.orchestrator.program.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.KeyFingerprints;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,7 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
 
   /** Compares with the keys of this member's last start. Must precede the creation of missing keys. */
   public void beforeStart() throws IOException {
-    var known = Records.read(copy(), KeyFingerprints.class);
+    var known = remembered();
     if (known.isPresent() && !replaces) {
       require(own(), usesPeerKeys ? known.get() : known.get().withoutPeers());
     }
@@ -52,7 +54,7 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
   /** Keeps the fingerprints for {@link #beforeStart}. */
   public void remember() throws IOException {
     var own = own();
-    if (!Records.read(copy(), KeyFingerprints.class).equals(Optional.of(own))) {
+    if (!remembered().equals(Optional.of(own))) {
       Records.write(copy(), own);
     }
   }
@@ -76,6 +78,11 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
   private KeyFingerprints own() throws IOException {
     var own = KeyFingerprints.read(certDir, flags);
     return usesPeerKeys ? own : own.withoutPeers();
+  }
+
+  /** A damaged copy counts as none, because the store has the fingerprints too. */
+  private Optional<KeyFingerprints> remembered() throws IOException {
+    return Files.exists(copy()) ? Records.decode(TextFile.bytes(copy()), KeyFingerprints.class) : Optional.empty();
   }
 
   private Path copy() {

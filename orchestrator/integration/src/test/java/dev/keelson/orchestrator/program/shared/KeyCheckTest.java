@@ -122,4 +122,13 @@ class KeyCheckTest {
     assertRefused("certificate authority", () -> check(home.resolve("lost")).beforeStart());
     check(home.resolve("lost"), KeyFlags.NONE, true).beforeStart();
   }
+
+  @Test
+  void a_short_copy_of_the_fingerprints_is_written_again() throws IOException {
+    var keys = keys("a");
+    Files.writeString(home.resolve("key-fingerprints.json"), "{\"auth");
+    check(keys).beforeStart();
+    check(keys).remember();
+    assertRefused("certificate authority", () -> check(home.resolve("lost")).beforeStart());
+  }
 }
