@@ -79,12 +79,13 @@ final class ApiProgram {
       var store = opening.open(parts);
       var settings = flags.settings(storeAddresses); // with the flags that were inherited from the cluster
       flags.warnings().forEach(LOG::warn);
+      var renewal = new KeyRenewal(SystemTime.CLOCK, () -> opened.join().show(keys()));
       var keys = keys();
       var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK, new SecureRandom()));
       opened.complete(server);
       inside.start(server, keys, parts);
       server.routes().complete();
-      parts.add(new KeyRenewal(KeyRenewal.PERIOD, this::keys, server::show));
+      parts.add(renewal.start());
       LOG.atInfo().addKeyValue("addresses", server.addresses()).log("Serving securely");
       LOG.info("ready to serve client requests");
       new Supervisor(System.getenv()).ready();

@@ -1,61 +1,71 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.gotext.Causes;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Regularly checks the certificates, and replaces those that will expire soon, for new connections. One thread. */
-final class KeyRenewal implements AutoCloseable {
+/**
+ * Checks the certificates daily and when the clock has been set, because those that were issued with a wrong clock are
+ * not valid with the right one. One thread.
+ */
+final class KeyRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(KeyRenewal.class);
-
   /** Certificates are renewed weeks before they expire. */
-  static final Duration PERIOD = Duration.ofDays(1);
+  private static final Duration PERIOD = Duration.ofDays(1);
+  private static final Duration RETRY = Duration.ofMinutes(1);
+  /** A tick only reads the clock. */
+  private static final Duration TICK = Duration.ofSeconds(10);
 
-  private final Source source;
-  private final Display display;
-  private final Thread thread;
+  private final InstantSource clock;
+  private final Check check;
+  private Instant previous;
+  private Instant due;
 
-  /** Reads the keys, and makes what is missing or about to expire. */
+  /** Replaces the certificates that are missing, not valid yet or about to expire, and puts them to use. */
   @FunctionalInterface
-  interface Source {
-    ClusterKeys keys() throws IOException;
+  interface Check {
+    void run() throws IOException;
   }
 
-  /** Where clients see them. */
-  @FunctionalInterface
-  interface Display {
-    void show(ClusterKeys keys) throws IOException;
+  /** Create it before the certificates are first read, so that it notices a change of the clock during the start. */
+  KeyRenewal(InstantSource clock, Check check) {
+    this.clock = clock;
+    this.check = check;
+    this.previous = clock.instant();
+    this.due = previous.plus(PERIOD);
   }
 
-  KeyRenewal(Duration period, Source source, Display display) {
-    this.source = source;
-    this.display = display;
-    this.thread = Thread.ofVirtual().name("key-renewal").start(() -> run(period));
+  /** Closing the result stops the checks. */
+  AutoCloseable start() {
+    return Thread.ofVirtual().name("key-renewal").start(this::run)::interrupt;
   }
 
-  private void run(Duration period) {
+  private void run() {
     try {
       while (true) {
-        Thread.sleep(period);
-        renew();
+        tick();
+        Thread.sleep(TICK);
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void renew() {
-    try {
-      display.show(source.keys());
-    } catch (IOException | RuntimeException failed) {
-      LOG.warn("Failed to check and renew this server's certificates; will retry at the next check", failed);
+  void tick() {
+    var now = clock.instant();
+    if (now.isBefore(previous) || !now.isBefore(due)) {
+      try {
+        check.run();
+        due = now.plus(PERIOD);
+      } catch (IOException | RuntimeException failed) {
+        LOG.warn("Failed to check and renew this server's certificates; will retry: {}", Causes.of(failed));
+        due = now.plus(RETRY);
+      }
     }
-  }
-
-  @Override
-  public void close() {
-    thread.interrupt();
+    previous = now;
   }
 }

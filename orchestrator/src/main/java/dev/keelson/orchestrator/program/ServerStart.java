@@ -108,7 +108,10 @@ final class ServerStart {
       // Before there is a quorum, so that the operator can copy them to the servers that will make one.
       new PkiDirectory(certDir, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
           .ensureShared(options.api().keys());
+      // Also before there is a leader: the peers reject a certificate that was issued with a wrong clock.
+      var renewal = new KeyRenewal(SystemTime.CLOCK, () -> peerKeys.ensure(settings));
       peerKeys.ensure(settings);
+      closing.add(renewal.start());
       var ended = new CompletableFuture<Ending>();
       var member = closing.add(RunningMember.start(settings, StoreExposure.reservation(options.insecureClientUrls()),
           (what, cause) -> ended.complete(Ending.of(what, cause, settings.member().dataDirectory()))));
@@ -173,7 +176,6 @@ final class ServerStart {
         () -> members.list().stream().map(member -> member.name()).toList()).start());
     closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
     closing.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
-    closing.add(new KeyRenewal(KeyRenewal.PERIOD, () -> keys, _ -> peerKeys.ensure(settings)));
     started.handover().onChange(() -> {
       peerKeys.ensure(settings);
       keyCheck.remember();

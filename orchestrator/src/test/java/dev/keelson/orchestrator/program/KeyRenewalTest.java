@@ -1,51 +1,43 @@
 package dev.keelson.orchestrator.program;
 
-import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.pki.ClusterKeys;
-import dev.keelson.orchestrator.pki.Issuer;
-import dev.keelson.orchestrator.pki.KeyFlags;
-import dev.keelson.orchestrator.pki.PkiDirectory;
-import dev.keelson.orchestrator.pki.ServingNames;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class KeyRenewalTest {
-  @TempDir
-  private Path home = Path.of(".");
-
-  @Test
-  void what_the_directory_has_is_shown_in_every_round_even_after_one_that_failed() throws Exception {
-    var clock = InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
-    var keys = new PkiDirectory(home, new Issuer(clock, new SecureRandom()), clock)
-        .ensure(KeyFlags.NONE, new ServingNames(List.of("x"), List.of()));
-    var shown = new SynchronousQueue<ClusterKeys>();
-    var rounds = new AtomicInteger();
-    try (var _ = new KeyRenewal(Duration.ofMillis(1), () -> {
-      if (rounds.incrementAndGet() == 2) {
-        throw new IOException("the disk is away");
-      }
-      return keys;
-    }, now -> put(shown, now))) {
-      assertSame(keys, shown.take());
-      assertSame(keys, shown.take());
+  private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  private int checks;
+  private boolean fails;
+  private final KeyRenewal renewal = new KeyRenewal(() -> now, () -> {
+    checks++;
+    if (fails) {
+      throw new IOException("the disk is away");
     }
+  });
+
+  private int checksAfter(Duration time) {
+    now = now.plus(time);
+    renewal.tick();
+    return checks;
   }
 
-  private static void put(SynchronousQueue<ClusterKeys> shown, ClusterKeys keys) {
-    try {
-      shown.put(keys);
-    } catch (InterruptedException over) {
-      Thread.currentThread().interrupt();
-    }
+  @Test
+  void certificates_are_checked_daily_and_soon_after_a_failure() {
+    assertEquals(0, checksAfter(Duration.ofHours(23)));
+    fails = true;
+    assertEquals(1, checksAfter(Duration.ofHours(1)));
+    fails = false;
+    assertEquals(2, checksAfter(Duration.ofMinutes(1)));
+    assertEquals(2, checksAfter(Duration.ofMinutes(1)));
+  }
+
+  @Test
+  void certificates_are_checked_when_the_clock_is_set_in_either_direction() {
+    assertEquals(1, checksAfter(Duration.ofDays(-400)));
+    assertEquals(1, checksAfter(Duration.ofSeconds(10)));
+    assertEquals(2, checksAfter(Duration.ofDays(400)));
   }
 }

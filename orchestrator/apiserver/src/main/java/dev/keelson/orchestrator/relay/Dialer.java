@@ -44,7 +44,8 @@ public final class Dialer implements Connector {
   private final AtomicReference<Known> known;
 
   /** TLS contexts with this server's client certificate, and when that must be renewed. */
-  private record Known(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant until) {}
+  private record Known(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant since,
+      Instant until) {}
 
   /**
    * @param identities creates the client certificate for agents; empty if the CA's key is not available
@@ -63,17 +64,20 @@ public final class Dialer implements Connector {
   }
 
   private Known introduced() {
+    var now = clock.instant();
     var cluster = clusterAuthorities.get();
     var identity = identities.get();
     var until = identity
         .map(own -> own.certificate().getNotAfter().toInstant().minus(PkiLimits.RENEWAL_BEFORE)).orElse(Instant.MAX);
-    var soon = clock.instant().plus(KNOWN_MIN);
+    var soon = now.plus(KNOWN_MIN);
     return new Known(
-        tls(identity, authorities), tls(identity, cluster), cluster, until.isBefore(soon) ? soon : until);
+        tls(identity, authorities), tls(identity, cluster), cluster, now, until.isBefore(soon) ? soon : until);
   }
 
   private SSLContext forAgent(Backend backend) {
-    if (clock.instant().isAfter(known.get().until()) || !known.get().cluster().equals(clusterAuthorities.get())) {
+    var last = known.get();
+    var now = clock.instant();
+    if (now.isBefore(last.since()) || now.isAfter(last.until()) || !last.cluster().equals(clusterAuthorities.get())) {
       known.set(introduced());
     }
     return backend.verifiable() && authorities.isEmpty() ? known.get().verifying() : known.get().tls();

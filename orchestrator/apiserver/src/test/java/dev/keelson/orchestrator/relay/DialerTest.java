@@ -77,6 +77,19 @@ final class DialerTest {
   }
 
   @Test
+  void it_has_a_new_certificate_after_the_clock_was_set_back() throws Exception {
+    var keys = keys();
+    var now = new AtomicReference<>(Instant.now().plus(PkiLimits.LIFETIME));
+    var dialer = dialer(keys, true, now::get);
+    now.set(Instant.now());
+    try (var listener = new TlsListener(keys.serving());
+        var connection = dialer.open(new Backend(Role.AGENT, true, "localhost", listener.port()))) {
+      assertEquals(204, connection.send("GET", "/", List.of(), new byte[0]).status());
+      assertEquals("CN=server-2", listener.caller());
+    }
+  }
+
+  @Test
   void an_agent_that_has_announced_a_certificate_of_the_cluster_is_verified() throws Exception {
     var keys = keys();
     var dialer = dialer(keys, true, InstantSource.system());

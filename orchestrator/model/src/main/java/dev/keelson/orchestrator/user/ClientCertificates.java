@@ -24,7 +24,7 @@ public final class ClientCertificates {
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2"; // RFC 5280, section 4.2.1.12
   private static final String ANY_PURPOSE = "2.5.29.37.0";
 
-  private record Known(User user, Instant until) {}
+  private record Known(User user, Instant since, Instant until) {}
 
   /** What was verified is forgotten together with the CAs. */
   private record Trust(List<X509Certificate> authorities, VerifiedCache<Known> known) {
@@ -74,13 +74,13 @@ public final class ClientCertificates {
     var now = clock.instant();
     var leaf = der(chain.getFirst());
     var key = VerifiedCache.key(leaf);
-    var found = known.find(key).filter(one -> now.isBefore(one.until));
+    var found = known.find(key).filter(one -> !now.isBefore(one.since) && now.isBefore(one.until));
     if (found.isPresent()) {
       return Optional.of(found.get().user);
     }
     var until = verify(chain, anchors, now);
     var user = user(chain.getFirst(), leaf);
-    user.ifPresent(one -> known.put(key, new Known(one, until)));
+    user.ifPresent(one -> known.put(key, new Known(one, now, until)));
     return user;
   }
 

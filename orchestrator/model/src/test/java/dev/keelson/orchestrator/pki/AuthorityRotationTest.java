@@ -131,4 +131,15 @@ final class AuthorityRotationTest {
           Arrays.copyOfRange(key, key.length - 65, key.length), name);
     }
   }
+
+  @Test
+  void a_cached_certificate_is_rejected_when_the_clock_is_set_back_before_its_start() throws IOException {
+    var keys = keys();
+    now = now.plus(Duration.ofDays(400));
+    var chain = issuer.identity(keys.signer().orElseThrow(), USER).chain();
+    var certificates = new ClientCertificates(keys.clientAuthorities(), () -> now);
+    assertTrue(certificates.authenticate(chain).isPresent());
+    now = now.minus(Duration.ofDays(400));
+    assertThrows(BadCredentials.class, () -> certificates.authenticate(chain));
+  }
 }
