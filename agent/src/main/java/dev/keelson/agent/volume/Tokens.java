@@ -29,7 +29,7 @@ final class Tokens {
 
   private record Desired(String podUid, String audience, long seconds) {}
 
-  private record Token(String text, Instant renewal, Instant end) {}
+  private record Token(String text, Instant requested, Instant renewal, Instant end) {}
 
   Tokens(ApiClient client, InstantSource clock) {
     this.client = client;
@@ -53,7 +53,8 @@ final class Tokens {
         source.path("expirationSeconds").asLong(SECONDS_USUAL));
     var known = tokens.get(desired);
     var now = clock.instant();
-    if (known != null && now.isBefore(known.renewal())) {
+    // After the clock was set back, the token may not be valid yet.
+    if (known != null && !now.isBefore(known.requested()) && now.isBefore(known.renewal())) {
       return known;
     }
     try {
@@ -82,7 +83,7 @@ final class Tokens {
     var status = client.post(ResourceTypes.SERVICE_ACCOUNTS, account, "token", request).path("status");
     var end = Times.parse(status.path("expirationTimestamp").asText());
     var age = Duration.between(now, end).multipliedBy(4).dividedBy(5);
-    return new Token(status.path("token").asText(), now.plus(age.compareTo(AGE_MAX) < 0 ? age : AGE_MAX), end);
+    return new Token(status.path("token").asText(), now, now.plus(age.compareTo(AGE_MAX) < 0 ? age : AGE_MAX), end);
   }
 
   void forgetAll() {

@@ -174,6 +174,17 @@ final class WrittenFilesTest {
   }
 
   @Test
+  void a_token_is_replaced_when_the_clock_is_set_back() throws Exception {
+    stage.api.answers.add(token("t1", VolumeFixture.START.plusSeconds(3600)));
+    stage.api.answers.add(token("t2", VolumeFixture.START));
+    var pod = pod("{'name': 'v', 'projected': {'sources': [{'serviceAccountToken': {'path': 'token'}}]}}");
+    var file = stage.place(pod).resolve("token");
+    stage.now = VolumeFixture.START.minusSeconds(3600);
+    stage.volumes.updateAll();
+    assertEquals("t2", Files.readString(file));
+  }
+
+  @Test
   void a_rotation_replaces_tokens_and_fails_only_for_a_pod_that_needs_its_own() throws Exception {
     stage.api.answers.add(token("t1", VolumeFixture.START.plusSeconds(3600)));
     stage.api.answers.add(token("t2", VolumeFixture.START.plusSeconds(3600)));

@@ -79,17 +79,32 @@ public final class MemberTransport implements Transport, AutoCloseable {
 
   private Optional<String> problem() {
     try {
-      return membership.kubeconfigs().isEmpty() ? Optional.empty() : membership.problem();
+      return membership.kubeconfigs().isEmpty() ? Optional.empty() : membership.problem().or(this::rejection);
     } catch (IOException unreadable) {
       return Optional.empty(); // The renewal logs it; the credentials in memory still work.
     }
   }
 
-  /** Ends early when the clock jumps forward, as it does when the machine resumes. */
+  /** Only a server can tell whether an early certificate is wrong, or this machine's clock. */
+  private Optional<String> rejection() {
+    try {
+      return membership.isEarly() && send(new Request("GET", "/api", "", new byte[0])).status() == 401
+          ? Optional.of("this node's certificate is not valid yet, because it was issued with a wrong clock")
+          : Optional.empty();
+    } catch (IOException | Refusal | Unreachable undecided) {
+      return Optional.empty();
+    }
+  }
+
+  /** Ends early when the clock is set back, or jumps forward as it does when the machine resumes. */
   private void sleep(Duration pause) throws InterruptedException {
-    var end = clock.instant().plus(pause);
+    var start = clock.instant();
+    var end = start.plus(pause);
     for (var left = pause; left.isPositive() && clock.instant().isBefore(end); left = left.minus(LOOK_PERIOD)) {
       Thread.sleep(Collections.min(List.of(left, LOOK_PERIOD)));
+      if (clock.instant().isBefore(start)) {
+        return;
+      }
     }
   }
 
@@ -98,7 +113,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
     try {
       var due = membership.renewalDue();
       if (clock.instant().isBefore(due)) {
-        return until(due);
+        return membership.isEarly() ? LOOK_PERIOD : until(due);
       }
       membership.renew(new RestClient(this));
       reconnect();

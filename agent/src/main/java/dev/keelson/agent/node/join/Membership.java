@@ -146,6 +146,11 @@ public final class Membership {
     for (int i = servers.size(); Files.deleteIfExists(directory.resolve("server-" + i + SUFFIX)); i++) { }
   }
 
+  /** Whether the certificate is not valid yet: this clock is behind, or the signer's was ahead. */
+  boolean isEarly() throws IOException {
+    return clock.instant().isBefore(credentials().getFirst().identity().certificate().getNotBefore().toInstant());
+  }
+
   Instant expiry() throws IOException {
     return credentials().getFirst().identity().certificate().getNotAfter().toInstant();
   }

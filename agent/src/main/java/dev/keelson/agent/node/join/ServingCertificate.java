@@ -156,6 +156,7 @@ public final class ServingCertificate implements AutoCloseable {
     }
     annotate();
     if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate())))
+        .filter(identity -> !clock.instant().isBefore(identity.certificate().getNotBefore().toInstant()))
         .filter(this::isOfPresentAuthority).isEmpty() && mayRequest()) {
       var identity = request();
       server.present(identity);
