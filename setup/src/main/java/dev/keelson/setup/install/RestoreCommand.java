@@ -53,6 +53,10 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Restore the backup although this machine belongs to another cluster.")
   private boolean replacesCluster;
 
+  @Option(names = "--allow-outside-files",
+      description = "Create files that the backup's settings name outside /etc/keelson and the certificate directory.")
+  private boolean allowsOutsideFiles;
+
   @Mixin
   private S3Flags s3 = new S3Flags();
 
@@ -69,8 +73,9 @@ public final class RestoreCommand implements Callable<Integer> {
     if (tokenFile != null && passphraseFile != null) {
       throw new UserError("a backup has one secret: give either --token-file or --passphrase-file");
     }
-    if (file == null && (tokenFile != null || passphraseFile != null || replacesCluster)) {
-      throw new UserError("--token-file, --passphrase-file and --replace-cluster are for a backup: name its file");
+    if (file == null && (tokenFile != null || passphraseFile != null || replacesCluster || allowsOutsideFiles)) {
+      throw new UserError("--token-file, --passphrase-file, --allow-outside-files and --replace-cluster are for a"
+          + " backup: name its file");
     }
     var request = flags.request(requireNonNull(spec), Action.RESTORE, Role.FIRST_SERVER, Optional.empty());
     // These flags are settings too, and a server refuses them without a bucket for its own backups.
@@ -83,7 +88,7 @@ public final class RestoreCommand implements Callable<Integer> {
       return planner.fromOwnData();
     }
     try (var backup = planner.open(file, s3.or(planner.backupSettings().targets().s3()))) {
-      return planner.fromBackup(backup, secret(backup, planner), replacesCluster);
+      return planner.fromBackup(backup, secret(backup, planner), replacesCluster, allowsOutsideFiles);
     }
   }
 

@@ -97,8 +97,13 @@ final class RestorePlanner implements AutoCloseable {
     }
   }
 
-  /** @param replacesCluster whether the machine may belong to another cluster than the backup */
-  Plan fromBackup(BackupFile file, BackupSecret secret, boolean replacesCluster) throws IOException {
+  /**
+   * Plans the restore of a backup.
+   *
+   * @param replacesCluster whether the machine may belong to another cluster than the backup
+   * @param anywhere whether the backup may create files outside Keelson's directories
+   */
+  Plan fromBackup(BackupFile file, BackupSecret secret, boolean replacesCluster, boolean anywhere) throws IOException {
     if (staging.begun().filter(String::isEmpty).isPresent()) {
       throw new UserError("a restore was interrupted: finish it with \"keelson restore\" first");
     }
@@ -116,8 +121,12 @@ final class RestorePlanner implements AutoCloseable {
         new RestoredConfig(own, request).with(backup.contents(), files.pki(), isForeign),
         keys.getOrDefault(Replacement.NAMES_FILE, isForeign ? "" : ownNames()));
     var token = JoinToken.parse(keys.getOrDefault(JoinToken.SERVER_FILE, "").strip()).or(secret::token);
+    var chosen = new ConfigPlan(layout, request, own).withFlags();
+    var contents = new RestoredFiles(layout.configDirectory(), files.pki(), chosen, anywhere).select(
+        backup.contents(), new ConfigPlan(layout, request, config).withFlags(),
+        new RestoredCluster(staging.directory()).sharedValues(), progress);
     var plan = plan(config, token,
-        Optional.of(new Replacement(EnumSet.allOf(Part.class), backup.contents(), Optional.of(file.name()))));
+        Optional.of(new Replacement(EnumSet.allOf(Part.class), contents, Optional.of(file.name()))));
     new RestoredConfig(own, request).checkFiles(plan.config(), files.pki(), backup.contents());
     if (!isForeign && token.isPresent() && serverToken().filter(last -> !last.equals(token.get())).isPresent()) {
       progress.step("The backup's server token becomes valid again; if it has leaked, run \"keelson token --as=server"

@@ -434,4 +434,17 @@ final class RecoveryTest {
     machine.run("restore", backup, tokenFlag);
     assertRestored();
   }
+
+  @Test
+  void a_backup_creates_only_files_that_settings_name_and_needs_consent_for_other_directories() throws Exception {
+    var users = directory.resolve("users.csv");
+    var unnamed = directory.resolve("unnamed");
+    var file = backup("token-auth-file: " + users + "\n", BackupSecret.ofToken(token),
+        Map.of(users.toString(), "users", unnamed.toString(), "text", "../climbed", "text"));
+    refused("(" + users + "): if you expect them", "restore", file, tokenFlag);
+    assertFalse(Files.exists(users));
+    machine.run("restore", file, tokenFlag, "--allow-outside-files");
+    assertEquals("users", Files.readString(users));
+    assertFalse(Files.exists(unnamed) || Files.exists(machine.layout.serverData().resolve("climbed")));
+  }
 }

@@ -48,6 +48,13 @@ public record RestoredCluster(Path dataDirectory) {
         .filter(node -> node.at("/metadata/uid").asText().equals(uid)).isPresent();
   }
 
+  /** The values of the flags that servers inherit from the state. */
+  public List<String> sharedValues() throws IOException {
+    return new Successor(dataDirectory).get("/registry/keelson/settings")
+        .flatMap(value -> Records.decode(value, JsonNode.class)).stream()
+        .flatMap(settings -> settings.path("flags").valueStream()).map(JsonNode::asText).toList();
+  }
+
   /** See {@link Successor#found}. */
   public void found(List<String> peerUrls, Path replaced, Instant now) throws IOException, DirectoryException {
     long revision = new Successor(dataDirectory).found(peerUrls, HELD_BY_SERVERS, replaced, now);
