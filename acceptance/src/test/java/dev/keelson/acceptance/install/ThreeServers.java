@@ -71,6 +71,8 @@ final class ThreeServers {
     site.machine(3).untilContains("m4", manual.commands("Check the cluster"));
     cluster.assertEqualKeys();
     operator().until("configmap/early", "kubectl get configmap early -o name");
+    operator().until("m1 m2 m3",
+        "kubectl get nodes -l node-role.kubernetes.io/control-plane -o jsonpath='{.items[*].metadata.name}'");
   }
 
   private Shell operator() {

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.pki.ClusterKeys;
@@ -28,10 +29,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -184,6 +187,16 @@ final class ServerStart {
     started.encryption().serve(server.routes(), started.handover());
     started.member().reports().extend(started.encryption()::report);
     closing.add(started.handover().start());
+    labelOwnNode(server, closing);
+  }
+
+  /** Behind NAT, the Node has the address at which the member listens, and not the advertised one. */
+  private void labelOwnNode(ApiServer server, Closer closing) throws IOException {
+    var addresses = Stream.concat(Stream.of(options.api().advertised()),
+        settings.member().peerPlaces().stream().map(place -> place.address().getHostString())).toList();
+    Stream.of(settings.member().name(), HostName.read().toLowerCase(Locale.ROOT)).distinct()
+        .filter(name -> name.matches("[a-z0-9.-]+"))
+        .forEach(name -> closing.add(new ControlPlaneLabel(server.client(JoinRoutes.SELF), name, addresses).start()));
   }
 
   /** Like the wait for a quorum, this has no limit: the store may be electing a leader. */

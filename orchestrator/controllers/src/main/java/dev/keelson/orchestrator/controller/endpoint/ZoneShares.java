@@ -36,9 +36,11 @@ final class ZoneShares {
     return isCounted(node) ? List.of(SliceEndpoints.zone(node), milliCpu(node)) : List.of();
   }
 
+  /** Kubernetes leaves out all control plane nodes. Those of Keelson run pods, unless they are tainted. */
   private static boolean isCounted(ObjectNode node) {
     return Conditions.isTrue(node, "Ready")
-        && CONTROL_PLANE.stream().noneMatch(node.path("metadata").path("labels")::has);
+        && (CONTROL_PLANE.stream().noneMatch(node.path("metadata").path("labels")::has)
+            || node.path("spec").path("taints").isEmpty());
   }
 
   private static long milliCpu(ObjectNode node) {

@@ -76,4 +76,13 @@ class ServiceHintsTest {
         "WARNING TopologyAwareHintsDisabled: Insufficient Node information: allocatable CPU or zone not specified on"
             + " one or more nodes, addressType: IPv4"), reported);
   }
+
+  @Test
+  void a_server_counts_for_its_zone_unless_it_is_tainted() {
+    var nodes = nodes("a", "b");
+    nodes.getFirst().withObject("/metadata/labels").put("node-role.kubernetes.io/control-plane", "");
+    assertEquals("a b", hints(AUTO, nodes, "ab"));
+    nodes.getFirst().putObject("spec").putArray("taints").addObject().put("key", "k").put("effect", "NoSchedule");
+    assertEquals("- -", hints(AUTO, nodes, "ab"));
+  }
 }

@@ -1,0 +1,74 @@
+package dev.keelson.orchestrator.program;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.Causes;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the control plane label on the Node of this server. The server sets it, because NodeRestriction forbids that to
+ * agents. An agent can report any address, but its certificate fixes its name, so the Node must match in both.
+ *
+ * @param name that the server's Node may have
+ * @param addresses of the server
+ */
+record ControlPlaneLabel(ApiClient client, String name, List<String> addresses) {
+  static final String LABEL = "node-role.kubernetes.io/control-plane";
+  private static final Logger LOG = LoggerFactory.getLogger(ControlPlaneLabel.class);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
+
+  /** Closing the result stops it. */
+  AutoCloseable start() {
+    return Thread.ofVirtual().name("control-plane-label").start(this::run)::interrupt;
+  }
+
+  private void run() {
+    var changes = new Semaphore(0);
+    var selection = Selection.ofFields("metadata.name=" + name);
+    try (var informer = Informer.start(client, ResourceTypes.NODES, selection, SystemRandom.seeded())) {
+      var _ = informer.listen((_, after) -> after.filter(this::needsLabel).ifPresent(_ -> changes.release()));
+      while (true) {
+        changes.acquire();
+        for (int failures = 1; !reconcile(); failures++) {
+          Thread.sleep(BACKOFF.after(failures));
+          changes.drainPermits();
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns false if it has to be repeated. */
+  boolean reconcile() {
+    try {
+      if (client.find(ResourceTypes.NODES, ObjectKey.of(name)).filter(this::needsLabel).isPresent()) {
+        var patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").putObject("labels").put(LABEL, "");
+        client.sendPatch(ResourceTypes.NODES, ObjectKey.of(name), Patch.merge(patch));
+      }
+      return true;
+    } catch (RuntimeException failed) {
+      LOG.warn("Failed to add the label {} to node {}; will retry: {}", LABEL, name, Causes.of(failed));
+      return false;
+    }
+  }
+
+  private boolean needsLabel(ObjectNode node) {
+    var own = addresses.stream().flatMap(address -> IpSyntax.parse(address).stream()).toList();
+    return !node.at("/metadata/labels").has(LABEL) && node.at("/status/addresses").findValuesAsText("address").stream()
+        .flatMap(address -> IpSyntax.parse(address).stream()).anyMatch(own::contains);
+  }
+}
