@@ -2,10 +2,13 @@ package dev.keelson.raft.wire;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +24,7 @@ final class TlsMismatchLog {
       + " --initial-cluster of the members that were added or changed last";
   private static final String SAME_AUTHORITY = "each member needs a certificate from a CA that the others trust"
       + " (--peer-trusted-ca-file); for keelson server without that flag, copy etcd/ca.crt and etcd/ca.key in"
-      + " --cert-dir from the first member";
+      + " --cert-dir from the first member; also compare the clocks";
 
   private final Consumer<String> log;
   private Optional<Long> saidNanos = Optional.empty();
@@ -46,12 +49,26 @@ final class TlsMismatchLog {
         say(other, "does not use TLS, but this member does: " + SAME_KIND);
         return;
       }
-      if (why instanceof SSLException) {
+      if (why instanceof SslHandshakeTimeoutException) {
+        say(other, "did not finish the TLS handshake in time; one of the machines or the network may be overloaded");
+        return;
+      }
+      if (why instanceof SSLException && isAboutCertificates(why)) {
         say(other, "and this member do not accept each other's certificates (" + why.getMessage() + "): "
             + SAME_AUTHORITY);
         return;
       }
+      if (why instanceof SSLHandshakeException) {
+        say(other, "and this member failed in the TLS handshake: " + why.getMessage());
+        return;
+      }
     }
+  }
+
+  /** The peer's verdict arrives as an alert, which only the message names. */
+  private static boolean isAboutCertificates(Throwable failure) {
+    return failure.getCause() instanceof CertificateException
+        || String.valueOf(failure.getMessage()).matches("(?is).*(certificate|unknown.(ca|authority)).*");
   }
 
   private void say(ChannelHandlerContext other, String what) {

@@ -8,11 +8,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +57,14 @@ class TlsMismatchLogTest {
     channel.pipeline().fireExceptionCaught(new SSLHandshakeException("unknown authority"));
     assertEquals(1, said.size());
     assertTrue(said.getFirst().contains("(unknown authority): each member needs a certificate"), said.toString());
+  }
+
+  @Test
+  void other_failures_are_not_blamed_on_certificates() {
+    var channel = new EmbeddedChannel(new Receiver());
+    channel.pipeline().fireExceptionCaught(new SSLException("Unexpected exception"));
+    assertEquals(List.of(), said);
+    channel.pipeline().fireExceptionCaught(new SslHandshakeTimeoutException("handshake timed out"));
+    assertTrue(said.getFirst().contains("did not finish the TLS handshake in time"), said.toString());
   }
 }
