@@ -67,6 +67,9 @@ function verdictOf({findings, nodes, workloads, namespace}: Sources, problems: P
   if (findings.data?.health === 'down') {
     return ['bad', 'The cluster is down'];
   }
+  if (findings.data?.health === 'unknown') {
+    return ['warn', 'The cluster does not respond in time'];
+  }
   if (problems.length) {
     return ['warn', `${count(problems.length, 'problem needs', 'problems need')} attention`];
   }

@@ -18,7 +18,7 @@ export interface Member {
 
 /** The document of `keelson status -o json`. The server decides what is a problem. */
 export interface Findings {
-  health: 'healthy' | 'degraded' | 'down';
+  health: 'healthy' | 'degraded' | 'unknown' | 'down';
   problems: string[];
   /** The id of the member that serves this page. */
   self: string;

@@ -87,8 +87,8 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
         + String.join("; ", answer.failures()) + "); start the servers first"));
     if (!view.hasQuorum()) {
       var silent = view.members().stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
-      throw new UserError("the cluster has no quorum, so its members cannot be changed; "
-          + (silent.isEmpty() ? "see \"keelson status\"" : "start " + String.join(", ", silent)
+      throw new UserError(view.quorumProblem() + ", so its members cannot be changed; "
+          + (silent.isEmpty() || view.isSlow() ? "see \"keelson status\"" : "start " + String.join(", ", silent)
               + ", or recover from the lost majority with \"keelson restore\""));
     }
     return view;

@@ -133,7 +133,7 @@ public final class ClusterSecrets {
   private ServerView view() throws InterruptedException {
     var answer = servers.ask(ServerView::hasQuorum);
     var view = answer.view().filter(ServerView::hasQuorum).orElseThrow(() -> new UserError((answer.view().isEmpty()
-        ? "no server responds (" + String.join("; ", answer.failures()) + ")" : "the cluster has no quorum")
+        ? "no server responds (" + String.join("; ", answer.failures()) + ")" : answer.view().get().quorumProblem())
         + ": see \"keelson status\""));
     servers.learn(view);
     return view;

@@ -53,11 +53,21 @@ final class ClusterCheck {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
       }
       Topic.all().forEach(topic -> topic.check(report, view));
-    }, () -> report.problem(Health.DOWN, "No server responds (" + String.join("; ", answer.failures())
-        + "); " + remedy + ". A server that starts waits for a quorum."));
+    }, () -> unanswered(report, answer.failures(), remedy));
     // The reader takes the first user of a file, who may be of another cluster if there are several.
     Kubeconfig.read(kubeconfig).filter(config -> servers.urls().contains(config.server())).ifPresent(config ->
         report.certificate("this client", kubeconfig.getFileName().toString(),
             config.identity().certificate().getNotAfter().toInstant()));
+  }
+
+  static void unanswered(Report report, List<String> failures, String remedy) {
+    var causes = "(" + String.join("; ", failures) + "); ";
+    if (failures.stream().anyMatch(Servers::isTimeout)) {
+      report.problem(Health.UNKNOWN,
+          "The check timed out " + causes + "on a slow machine, raise --timeout; otherwise " + remedy + ".");
+    } else {
+      report.problem(Health.DOWN,
+          "No server responds " + causes + remedy + ". A server that starts waits for a quorum.");
+    }
   }
 }

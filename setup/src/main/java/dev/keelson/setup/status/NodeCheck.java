@@ -46,6 +46,9 @@ final class NodeCheck {
     // The agent also remembers servers that have left, so one that is silent is no problem of this node.
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       report.problem(Health.DOWN, REMOVED);
+    } else if (answers.isEmpty()
+        && report.list("servers").findValuesAsText("state").stream().anyMatch(Servers::isTimeout)) {
+      report.problem(Health.UNKNOWN, "The check timed out; raise --timeout, or run \"keelson status\" on a server.");
     } else if (answers.isEmpty()) {
       report.problem(Health.DOWN, "No server responds to this node; run \"keelson status\" on a server.");
     } else {

@@ -128,6 +128,11 @@ public final class Servers implements AutoCloseable {
         });
   }
 
+  /** Whether a {@link #failure} leaves it open if the server runs. */
+  static boolean isTimeout(String failure) {
+    return failure.contains("no response within") || failure.contains("timed out");
+  }
+
   static String failure(CompletionException failed) {
     if (failed.getCause() instanceof Unreachable silent) {
       return String.valueOf(silent.getMessage());

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         "By default, it checks the cluster that this machine belongs to, or else the local cluster created by \"keelson"
             + " up\", or else the cluster in $KUBECONFIG."
     },
-    footer = {"", "Exit code: 0 healthy, 3 degraded, 4 down or unreachable, 1 could not check."})
+    footer = {"", "Exit code: 0 healthy, 3 degraded, 4 down or timed out, 1 could not check."})
 public abstract class StatusCommand implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 

@@ -76,7 +76,7 @@ record Collector(
       var parts = new ClusterParts(transports, servers.transport(view.url()));
       bundle.add(parts.ofServers(), timeout);
       bundle.add(view.hasQuorum() ? parts.ofAgents()
-          : List.of(Part.missing("metrics/agent-*.txt", "the cluster has no quorum")), timeout);
+          : List.of(Part.missing("metrics/agent-*.txt", view.quorumProblem())), timeout);
     }
   }
 

@@ -144,4 +144,21 @@ final class ReportTest {
     assertTrue(text.contains("n333  NotReady") && text.contains("499 of 500 Ready"), text);
     assertEquals(500, report.document().path("nodes").size());
   }
+
+  @Test
+  void a_slow_read_is_not_reported_as_a_lost_quorum() {
+    status.put("quorum", false);
+    var text = text();
+    assertTrue(text.startsWith("Cluster: unknown\n  - The cluster has a leader") && !text.contains("quorum"), text);
+  }
+
+  @Test
+  void a_timeout_is_not_reported_as_down() {
+    report.problem(Health.DEGRADED, "The agent is not running.");
+    ClusterCheck.unanswered(report, List.of("a: no response within 10 s", "b: Connection refused"), "start them");
+    assertEquals(Health.UNKNOWN, report.health());
+    assertTrue(report.list("problems").path(0).asText().startsWith("The check timed out"));
+    ClusterCheck.unanswered(report, List.of("b: Connection refused"), "start them");
+    assertEquals(Health.DOWN, report.health());
+  }
 }

@@ -5,6 +5,8 @@ public enum Health {
   HEALTHY(0),
   /** The cluster works, but something needs attention. */
   DEGRADED(3),
+  /** The check timed out, so the cluster may be down or only slow. */
+  UNKNOWN(4),
   /** It has no quorum, or no server responds. */
   DOWN(4);
 

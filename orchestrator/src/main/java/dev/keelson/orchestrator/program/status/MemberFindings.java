@@ -30,7 +30,8 @@ public final class MemberFindings {
     // Read from the newest term: an election may have ended while the reports were collected.
     var id = members.stream().map(ClusterMember::report).filter(each -> !each.path("leader").asText().isEmpty())
         .max(Comparator.comparingLong(each -> each.path("term").asLong())).orElse(own).path("leader").asText();
-    this.leader = members.stream().filter(member -> view.hasQuorum() && member.id().equals(id)).findFirst();
+    this.leader = members.stream()
+        .filter(member -> (view.hasQuorum() || view.isSlow()) && member.id().equals(id)).findFirst();
   }
 
   public static void add(Report report, ServerView view) {
@@ -40,7 +41,10 @@ public final class MemberFindings {
   private void add() {
     report.document().put("server", view.url());
     leader.ifPresent(member -> report.document().put("leader", member.name()));
-    if (!view.hasQuorum()) {
+    if (view.isSlow()) {
+      report.problem(Health.UNKNOWN, "The cluster has a leader, but a read timed out; if this lasts, check the servers'"
+          + " load, disks and network.");
+    } else if (!view.hasQuorum()) {
       var voters = members.stream().filter(member -> !member.isLearner()).toList();
       long running = voters.stream().filter(ClusterMember::responds).count();
       int needed = voters.size() / 2 + 1;
@@ -110,7 +114,7 @@ public final class MemberFindings {
           + (view.hasQuorum() ? ", or run \"keelson remove " + member.name() + "\"." : "."));
       return "unreachable";
     }
-    if (!view.hasQuorum()) {
+    if (!view.hasQuorum() && !view.isSlow()) {
       return "no quorum";
     }
     if (member.report().isEmpty()) {

@@ -46,9 +46,10 @@ public final class Report {
     return document.withArrayProperty(name);
   }
 
-  /** Problems that take the cluster down are listed first. */
+  /** Problems that take the cluster down, or may have, are listed first. */
   public void problem(Health result, String sentence) {
-    list("problems").insert(result == Health.DOWN ? 0 : list("problems").size(), sentence);
+    boolean isFirst = result == Health.DOWN || (result == Health.UNKNOWN && health != Health.DOWN);
+    list("problems").insert(isFirst ? 0 : list("problems").size(), sentence);
     if (result.compareTo(health) > 0) {
       health = result;
       document.put("health", result.name().toLowerCase(Locale.ROOT));

@@ -15,6 +15,18 @@ public record ServerView(String url, JsonNode status) {
     return status.path("quorum").asBoolean();
   }
 
+  /** Whether the read was not confirmed in time, although a majority follows a leader that responds. */
+  public boolean isSlow() {
+    var voters = members().stream().filter(member -> !member.isLearner()).toList();
+    return !hasQuorum() && voters.stream().filter(ClusterMember::responds).anyMatch(leader -> voters.stream()
+        .filter(voter -> voter.report().path("leader").asText().equals(leader.id())).count() > voters.size() / 2);
+  }
+
+  /** Why {@link #hasQuorum} is false. */
+  public String quorumProblem() {
+    return isSlow() ? "the cluster has a leader, but a read timed out" : "the cluster has no quorum";
+  }
+
   /** The id of the server's own member. */
   public String self() {
     return status.path("self").asText();
