@@ -42,7 +42,7 @@ final class SoleVoter {
       if (applied.index() < 0) {
         return; // no log yet: it begins with the members of the settings
       }
-      LOG.warn("the Raft log is lost; continuing from the store, which ends with entry {}", applied.index());
+      LOG.info("starting a new Raft log from the store, which ends with entry {}", applied.index());
       begin(directory, applied.term());
     }
     LogEntryProto entry = LogEntryProto.newBuilder()

@@ -297,6 +297,10 @@ final class Installer {
 
         As another user, copy that file first: mkdir -p ~/.kube && sudo install -m 600 -o "$USER" %s ~/.kube/config\
         """.formatted(kubeconfig, kubeconfig));
+    if (plan.action() == Action.RESTORE) {
+      progress.print("\nFormer machines stay NotReady until they reach this server. For each that will not come back,"
+          + " run \"keelson remove NAME\".");
+    }
     if (plan.role() == Role.FIRST_SERVER) {
       var lines = new JoinLines(plan, host, cluster);
       progress.print("\n" + (serverRuns ? lines.current() : lines.beforeStart()).stripTrailing());

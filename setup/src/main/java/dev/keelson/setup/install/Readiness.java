@@ -69,6 +69,9 @@ final class Readiness {
 
   private void await(String what, List<Program> needed, Supplier<Optional<String>> pending)
       throws IOException, InterruptedException {
+    // Older warnings are about problems that may be solved: a lasting one is logged again.
+    var begun = host.now();
+    var reminded = begun;
     var unitsDue = host.elapsed().plus(UNIT_POLL);
     var reminderDue = host.elapsed().plus(FIRST_REMINDER);
     for (var reason = pending.get(); reason.isPresent(); reason = pending.get()) {
@@ -82,18 +85,19 @@ final class Readiness {
       var program = needed.getLast();
       if (now.compareTo(deadline) >= 0) {
         throw new UserError("timed out after " + GoDuration.format(timeout) + " waiting for " + what + ": "
-            + explain(reason.get(), program) + "; see \"journalctl -u " + program.unit() + "\", or run \""
+            + explain(reason.get(), program, begun) + "; see \"journalctl -u " + program.unit() + "\", or run \""
             + plan.command() + "\" again to keep waiting");
       }
       if (now.compareTo(reminderDue) >= 0) {
-        progress.step("Still waiting for " + what + ": " + explain(reason.get(), program));
+        progress.step("Still waiting for " + what + ": " + explain(reason.get(), program, reminded));
+        reminded = host.now();
         reminderDue = now.plus(REMINDER);
       }
       host.sleep(POLL);
     }
   }
 
-  private String explain(String reason, Program program) throws InterruptedException {
-    return reason + units.lastComplaint(program).map(complaint -> " (last warning: " + complaint + ")").orElse("");
+  private String explain(String reason, Program program, Instant since) throws InterruptedException {
+    return reason + units.lastComplaint(program, since).map(complaint -> " (logged: " + complaint + ")").orElse("");
   }
 }

@@ -84,7 +84,7 @@ final class Units {
     var state = systemd.state(unit);
     int failures = state.restarts() - restartsBefore.getOrDefault(program, 0) + (state.hasFailed() ? 1 : 0);
     if (failures >= FAILURES_MAX || state.active().equals("failed")) {
-      throw new UserError(unit + " failed: " + lastMessage(program, Set.of("error", "fatal"), true)
+      throw new UserError(unit + " failed: " + lastError(program)
           .orElse("it has logged no error") + " (its log: journalctl -u " + unit + "; then run \"" + command
           + "\" again, or \"keelson reset\")");
     }
@@ -97,14 +97,14 @@ final class Units {
     }
   }
 
-  /** The program's last warning or error. */
-  Optional<String> lastComplaint(Program program) throws InterruptedException {
-    return lastMessage(program, Set.of("warn", "error", "fatal"), false);
+  /** The program's last warning, error or reason for waiting, unless that is older than {@code from}. */
+  Optional<String> lastComplaint(Program program, Instant from) throws InterruptedException {
+    var lines = systemd.lastLog(program.unit(), from.isAfter(since) ? from : since, LOG_LINES);
+    return lastMessage(lines, Set.of("warn", "error", "fatal"), false);
   }
 
-  private Optional<String> lastMessage(Program program, Set<String> levels, boolean orPlainLine)
-      throws InterruptedException {
-    return lastMessage(systemd.lastLog(program.unit(), since, LOG_LINES), levels, orPlainLine);
+  private Optional<String> lastError(Program program) throws InterruptedException {
+    return lastMessage(systemd.lastLog(program.unit(), since, LOG_LINES), Set.of("error", "fatal"), true);
   }
 
   /** Log lines are JSON. The launcher, Java and the command line print plain lines before they exit. */
@@ -123,6 +123,9 @@ final class Units {
       try {
         var entry = json.readTree(line);
         var message = entry.path("msg").asText();
+        if (levels.contains("warn") && message.startsWith("Waiting to ")) {
+          return Optional.of(entry.has("reason") ? message + ": " + entry.path("reason").asText() : message);
+        }
         // Ratis warns of every pause on a slow machine, which explains no failure.
         if (levels.contains(entry.path("level").asText()) && !message.startsWith("JvmPauseMonitor")) {
           return plain.or(() -> Optional.of(message.replace('\n', ' ')));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import picocli.CommandLine;
@@ -43,6 +44,8 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   final Set<Unit> enabled = EnumSet.noneOf(Unit.class);
   /** Units that exit after each start, with their log. */
   final Map<Unit, List<String>> failing = new EnumMap<>(Unit.class);
+  /** The log of the other units. */
+  final SortedMap<Instant, String> journal = new TreeMap<>();
   final List<String> changes = new ArrayList<>();
   FakeCluster cluster;
   boolean hasSystemd = true;
@@ -217,7 +220,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
 
   @Override
   public List<String> lastLog(Unit unit, Instant since, int lines) {
-    return failing.getOrDefault(unit, List.of());
+    return failing.getOrDefault(unit, List.copyOf(journal.tailMap(since).values()));
   }
 
   boolean accepts(JoinToken token) {

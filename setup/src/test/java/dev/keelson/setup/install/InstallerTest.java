@@ -496,4 +496,14 @@ final class InstallerTest {
     Files.copy(directory.resolve("cluster/ca.crt"), machine.layout.pki().resolve("ca.crt"));
     assertTrue(machine.accepts(token(joinLines(machine.run("init")).getLast())));
   }
+
+  @Test
+  void a_reminder_shows_only_what_was_logged_since_the_last_one() throws Exception {
+    machine.tokensRegistered = Duration.ofSeconds(100);
+    machine.journal.put(machine.now().plusSeconds(10),
+        "{\"level\":\"info\",\"msg\":\"Waiting to join\",\"reason\":\"busy\"}");
+    var reminders = machine.run("init").lines().filter(line -> line.contains("Still waiting"))
+        .map(line -> line.contains("Waiting to join: busy")).toList();
+    assertEquals(List.of(true, false, false), reminders);
+  }
 }

@@ -22,6 +22,9 @@ public record JoinTicket(JoinToken token, List<String> servers) {
    * @throws IllegalArgumentException that says what is wrong, without the secret
    */
   public static JoinTicket parse(String text) {
+    if (text.matches("(?s)\\s*[\"'\\p{Pi}].*")) {
+      throw new IllegalArgumentException("the token is malformed: remove the quotes around it, and " + FORM);
+    }
     int at = text.indexOf('@');
     var token = JoinToken.parse(at < 0 ? text.strip() : text.substring(0, at).strip()).orElseThrow(
         () -> new IllegalArgumentException("the token is incomplete or malformed: " + FORM));

@@ -48,4 +48,11 @@ final class JoinTicketTest {
   void its_secret_does_not_show_in_logs() {
     assertEquals("abcdef.*@https://a:1", JoinTicket.parse("abcdef.0123456789abcdef@https://a:1").toString());
   }
+
+  @Test
+  void quotes_around_it_are_named() {
+    var refused = assertThrows(IllegalArgumentException.class,
+        () -> JoinTicket.parse("'abcdef.0123456789abcdef@https://a:1'"));
+    assertTrue(String.valueOf(refused.getMessage()).contains("remove the quotes"), refused::toString);
+  }
 }
