@@ -20,7 +20,7 @@ public final class SpaceGuard {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
 
   private static final String DISK_SHORT = "the disk of this member has less than 128 MiB left: free some space, then"
-      + " run 'etcdctl alarm disarm'";
+      + " run 'keelson-etcdctl alarm disarm'";
 
   private static final String HISTORY_TOO_LONG = "not enough disk space on this member to delete so many keys: deleted"
       + " keys are copied to the history, where they stay until compaction; delete fewer at a time, and"

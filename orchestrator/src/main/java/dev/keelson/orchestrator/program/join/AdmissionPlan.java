@@ -93,7 +93,7 @@ record AdmissionPlan(List<LocalMember> members, Set<Long> connected, Set<Long> a
     if (!isClosed && voters().size() > 1) {
       return "join with --listen-peer-urls=http://ADDRESS:2380, because running members cannot change to TLS";
     }
-    return "on that server, run \"etcdctl member update " + Long.toHexString(voter.id())
+    return "on that server, run \"keelson-etcdctl member update " + Long.toHexString(voter.id())
         + " --peer-urls=https://ADDRESS:2380\" with its address, and restart it with"
         + " --listen-peer-urls=https://ADDRESS:2380 --initial-advertise-peer-urls=https://ADDRESS:2380";
   }

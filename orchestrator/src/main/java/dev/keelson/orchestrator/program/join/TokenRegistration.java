@@ -97,7 +97,8 @@ public final class TokenRegistration {
   /** Creates the server token if there is none, or a new one to {@code rotate} it, and writes it to its file. */
   synchronized JoinToken ensureServerToken(boolean rotate) throws IOException {
     var tokens = serverTokens.orElseThrow(() -> Refusals.badRequest("this server does not have the key of the"
-        + " cluster's CA, so it cannot add servers: add them with \"etcdctl member add\" and the same key flags"));
+        + " cluster's CA, so it cannot add servers: add them with \"keelson-etcdctl member add\" and the same"
+        + " key flags"));
     var current = rotate ? tokens.rotate() : tokens.reconcile(true).orElseThrow();
     publish(current);
     return current.token();

@@ -96,6 +96,7 @@ public final class StoredRecord<T> {
 
   private T decode(Stored stored) {
     return Records.decode(stored.value(), type).orElseThrow(
-        () -> new UserError("the store's key " + key + " is damaged: delete it with \"etcdctl del " + key + "\""));
+        () -> new UserError("the store's key " + key + " is damaged: delete it with \"keelson-etcdctl del "
+            + key + "\""));
   }
 }

@@ -61,7 +61,7 @@ public final class MemberFindings {
       report.list("alarms").addObject().put("member", name).put("type", type);
       report.problem(Health.DEGRADED, "Alarm " + type + " on " + name + ": " + (type.equals("NOSPACE")
           ? "writes are refused; free disk space or raise the quota" : "replace that member")
-          + ", then run \"etcdctl alarm disarm\".");
+          + ", then run \"keelson-etcdctl alarm disarm\".");
     }
   }
 

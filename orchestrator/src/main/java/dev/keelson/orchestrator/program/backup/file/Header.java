@@ -43,7 +43,7 @@ record Header(Manifest manifest, String salt, String sealedKey) {
     int compared = Math.min(fixed.length, MAGIC.length);
     if (!Arrays.equals(fixed, 0, compared, MAGIC, 0, compared)) {
       throw new UserError(name + " is not a Keelson backup: give a file that \"keelson backup save\" has written"
-          + " (etcdutl restores snapshots of etcd)");
+          + " (keelson-etcdutl restores snapshots of etcd)");
     }
     if (fixed.length < FIXED_BYTES) {
       throw Damage.truncated(name);
