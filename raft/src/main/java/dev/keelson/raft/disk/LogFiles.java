@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class LogFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
 
-  private static final String REMEDY = "; or, if the other members are healthy, remove this one (etcdctl member"
-      + " remove), empty its data directory and add it again (etcdctl member add); restore a single-member cluster"
-      + " from a snapshot";
+  private static final String REMEDY = "; or, if the other members are healthy, remove this one (keelson-etcdctl"
+      + " member remove), empty its data directory and add it again (keelson-etcdctl member add); restore a"
+      + " single-member cluster from a snapshot";
 
   /** With less free disk space, the log is not kept for other members; writes are refused at a fraction of it. */
   private static final long FREE_BYTES_MIN = 1L << 30;
@@ -126,6 +126,7 @@ public final class LogFiles {
 
   /** The same, and passes each readable entry to {@code entries}. */
   public Contents recover(LogPosition durable, Consumer<LogEntryProto> entries) throws IOException {
+    requireTerm();
     Set<Long> origins = new HashSet<>();
     AtomicInteger entryBytesMax = new AtomicInteger();
     List<SegmentFile> segments = SegmentFile.in(directory);
@@ -158,6 +159,14 @@ public final class LogFiles {
     }
     forceAll();
     return new Contents(next, entryBytesMax.get(), origins);
+  }
+
+  /** The vote cannot be derived: a member that forgets it could vote twice in a term. */
+  private void requireTerm() throws IOException {
+    Path file = directory.resolve(VOTE);
+    if (exists() && !Files.readString(file, StandardCharsets.ISO_8859_1).matches("(?s).*term=-?\\d.*")) {
+      throw new IOException("the file " + file + " is empty or cut short: restore it" + REMEDY);
+    }
   }
 
   /**

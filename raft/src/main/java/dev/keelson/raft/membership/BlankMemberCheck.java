@@ -106,8 +106,8 @@ public final class BlankMemberCheck {
     faults.fault("this member has lost its data", new IllegalStateException(
         "member %x has already been bootstrapped according to member %x, but its data directory is new, so the"
             .formatted(selfId, memberId)
-            + " cluster could lose acknowledged writes. Remove it (etcdctl member remove %x), add it again (etcdctl"
-            .formatted(selfId)
+            + " cluster could lose acknowledged writes. Remove it (keelson-etcdctl member remove %x), add it again"
+            .formatted(selfId) + " (keelson-etcdctl"
             + " member add), and start it with an empty --data-dir and --initial-cluster-state existing"));
   }
 }

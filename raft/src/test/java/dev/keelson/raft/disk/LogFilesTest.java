@@ -154,6 +154,13 @@ final class LogFilesTest {
     assertArrayEquals(damaged, Files.readAllBytes(directory.resolve("log_inprogress_0")));
   }
 
+  @Test
+  void an_empty_vote_file_is_named_with_the_remedy() throws Exception {
+    Files.createFile(directory.resolve(LogFiles.VOTE));
+    String message = refused(-1);
+    assertTrue(message.contains("raft-meta is empty") && message.contains("keelson-etcdctl member remove"), message);
+  }
+
   /** A wrong length reaches into the zeros that were set aside, or beyond the file. */
   @Test
   void a_damaged_length_does_not_cut_off_the_entries_behind_it() throws Exception {

@@ -32,8 +32,8 @@ public final class OldCopyCheck {
             "its log ends with entry %d, but it had committed entry %d according to the leader: its data"
                 .formatted(last, known.getCommitIndex())
                 + " directory is an old copy, or its disk lost synced writes. Remove the member"
-                + " (etcdctl member remove %x),".formatted(selfId)
-                + " add it again (etcdctl member add), and start it with an empty --data-dir and"
+                + " (keelson-etcdctl member remove %x),".formatted(selfId)
+                + " add it again (keelson-etcdctl member add), and start it with an empty --data-dir and"
                 + " --initial-cluster-state existing"));
         return false;
       }
