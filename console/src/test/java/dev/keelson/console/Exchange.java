@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class Exchange implements RequestHeaders, Replier {
     }
     var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     call = new Request(method, RequestTarget.parse(target), this, new byte[0],
-        new ClientIdentity(client, scheme.equals("https"), List.of()), this);
+        new ClientIdentity(client, scheme.equals("https"), List.of(), Optional.empty()), this);
   }
 
   Answer answer() {

@@ -3,6 +3,7 @@ package dev.keelson.acceptance.agents;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.acceptance.cluster.Ran;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** {@code keelson up}, {@code ssh} and {@code ip} on nodes that run. They find them by KEELSON_RUN. */
@@ -51,6 +52,22 @@ abstract class CommandCases {
         + " 12:2379; do nc $KEELSON_NETWORK.0.\\${target%:*} \\${target#*:} -e true 2>/dev/null"
         + " && echo \\$target open || echo \\$target shut; done\"");
     nodes.until("11:6443 open\n12:6443 open\n11:2379 shut\n12:2379 shut", "kubectl logs outsider");
+  }
+
+  @Test
+  void only_root_and_the_user_of_sudo_administer_the_store() {
+    nodes.succeeds("SUDO_UID=4711 SUDO_COMMAND=/bin/sh " + KEELSON + "up");
+    var users = " curl -s -m 30 -o /dev/null -w %{http_code} -d {} http://ADDRESS/v3/auth/user/list";
+    var direct = users.replace("ADDRESS", "$KEELSON_NETWORK.0.11:2379");
+    for (var request : List.of(direct, users.replace("ADDRESS", "127.0.0.1:$(cat $KEELSON_RUN/port-base)"))) {
+      nodes.until("200", request);
+      nodes.until("200", "setpriv --reuid=4711" + request);
+      nodes.until("403", "setpriv --reuid=65534" + request);
+    }
+    for (var node : List.of("./dev node 1", "./dev node 2")) {
+      nodes.until("200", node + direct);
+      nodes.until("403", node + " unshare --pid --fork" + direct);
+    }
   }
 
   /** The client of the v2 API moves to the URLs that the members advertise, which are those of other nodes too. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code keelson server} serves to another machine on an http:// client URL. */
+/** What {@code keelson server} serves to other machines, accounts and containers on an http:// client URL. */
 @Tag("store")
 final class PlainClientUrlIT {
   private static final String URL = "http://198.18.0.1:2379";
@@ -50,6 +50,13 @@ final class PlainClientUrlIT {
           var answer = etcdctl(other, bypass);
           assertEquals(!insecure, answer.contains("permission denied"), bypass + ": " + answer);
         }
+        var hash = " curl -s -m 30 -o /dev/null -w %{http_code} -d {} http://127.0.0.1:2379/v3/maintenance/hash";
+        for (var stranger : List.of("setpriv --reuid=65534", "unshare --pid --fork")) {
+          assertEquals(insecure ? "200" : "403", here.run(stranger + hash), stranger);
+        }
+        assertEquals("200", here.run(hash));
+        assertEquals("403", here.run(hash + " -H 'Origin: https://page.example'"));
+        assertEquals("421", here.run(hash + " -H 'Host: page.example'"));
       } finally {
         server.destroyForcibly().waitFor();
       }

@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.ops.Operations;
+import dev.keelson.api.etcd.page.BrowserRules;
 import dev.keelson.api.etcd.tls.PortTls;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.HttpHandler;
@@ -30,10 +31,11 @@ record Listeners(
   /** Within the two seconds that a stop may take. */
   private static final Duration GRACE = Duration.ofMillis(400);
 
-  HttpServer forClients(List<ServerServiceDefinition> services, Map<String, HttpHandler> apis) throws IOException {
+  HttpServer forClients(List<ServerServiceDefinition> services, Map<String, HttpHandler> apis, BrowserRules web)
+      throws IOException {
     return closing(HttpServer.open(
         listenAddresses(client.places(), client.sockets().clients()), services,
-        operations.clientPages(apis, client.pages()),
+        operations.clientPages(apis, web),
         limits(HttpServerLimits.DEFAULT.loops()), operations.calls(), readers));
   }
 

@@ -37,6 +37,7 @@ import dev.keelson.api.etcd.member.Publisher;
 import dev.keelson.api.etcd.member.SoleMember;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.etcd.ops.Operations;
+import dev.keelson.api.etcd.page.BrowserRules;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.etcd.takeover.Takeover;
@@ -189,12 +190,20 @@ final class Wiring {
     Gateway gateway = gateway(services, operations, readers);
     var members = new LocalMembers(backend, changes);
     var routes = new StoreRoutes(backend, auth.logins(), gateway, guardedV2, all.hub, members, reports);
-    HttpServer server = ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes));
+    HttpServer server =
+        ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes), browserRules());
     parts.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica);
     return new Server(server, services.local(), members, reports, format, routes, operations,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
+  }
+
+  private BrowserRules browserRules() throws IOException {
+    var given = settings.client().pages();
+    return reservation.refusesForeignPages()
+        ? BrowserRules.closed(given.origins(), given.hosts(), settings.cluster().clientUrls())
+        : BrowserRules.open(given.origins(), given.hosts());
   }
 
   private WatchHub watchHub(Store store, Readers history) {

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -28,8 +30,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,7 @@ class ReservationTest {
   private static final HttpClient REMOTE = PARTS.add(HttpClient.newHttpClient());
   private static final HttpClient LOCAL =
       PARTS.add(HttpClient.newBuilder().localAddress(InetAddress.ofLiteral("127.0.0.2")).build());
+  private static final AtomicInteger LOOKUPS = new AtomicInteger();
   private static List<InetSocketAddress> ports = List.of();
   private static List<ManagedChannel> plainAndSecure = List.of();
 
@@ -55,7 +60,8 @@ class ReservationTest {
         "--advertise-client-urls=http://127.0.0.1:2379", "--listen-peer-urls=http://127.0.0.1:0",
         "--heartbeat-interval=1000", "--election-timeout=10000"), Map.of());
     var member = PARTS.add(RunningMember.start(assertInstanceOf(Settings.Request.Start.class, request).settings(),
-        new Reservation(List.of("/registry/"), InetAddress.ofLiteral("127.0.0.2")::equals), (_, _) -> { }));
+        new Reservation(List.of("/registry/"), ends -> isAdministrator(ends.client().getHostString()), true),
+        (_, _) -> { }));
     member.ready().get(60, TimeUnit.SECONDS);
     ports = member.clientAddresses();
     plainAndSecure = List.of(NettyChannelBuilder.forAddress(ports.getFirst()).usePlaintext().build(),
@@ -66,6 +72,14 @@ class ReservationTest {
       var words = step.split(" ", 2);
       assertEquals(200, ask(LOCAL, "POST", "/v3/" + words[0], json(words[1])).statusCode(), step);
     }
+  }
+
+  /** 127.0.0.3 is an administrator whose first lookup fails. */
+  private static boolean isAdministrator(String client) throws IOException {
+    if (client.equals("127.0.0.3") && LOOKUPS.incrementAndGet() == 1) {
+      throw new IOException("too many open files");
+    }
+    return client.equals("127.0.0.2") || client.equals("127.0.0.3");
   }
 
   @AfterAll
@@ -182,10 +196,56 @@ class ReservationTest {
     assertNotEquals(403, ask(LOCAL, method, path, "").statusCode());
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      watch | {'create_request':{'key':</registry/a>}}
+      lease/keepalive | {'ID':1}
+      election/leader | {'name':</registry/events>}
+      maintenance/hash | {}
+      """)
+  void the_first_request_of_an_administrator_waits_for_the_lookup(String call, String body) throws Exception {
+    var client = HttpClient.newBuilder().localAddress(InetAddress.ofLiteral("127.0.0.2")).build();
+    try {
+      var answer = firstLine(client, call, body);
+      assertTrue(answer.contains("\"header\"") && !answer.contains("denied"), answer);
+    } finally {
+      client.shutdownNow();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"localhost:1, , 200", "10.0.0.1, , 200", "[::1]:1, , 200", "localhost:1, http://localhost:1, 200",
+      "localhost:1, http://localhost:2, 403", "localhost:1, null, 403", "127.0.0.1, https://page.example, 403",
+      "page.example, , 421", "127.0.0.1.page.example:1, http://127.0.0.1.page.example:1, 421"})
+  void foreign_web_pages_are_refused(String host, @Nullable String origin, int status) throws Exception {
+    try (var socket = new Socket(ports.getFirst().getAddress(), ports.getFirst().getPort())) {
+      socket.getOutputStream().write(("POST /v3/maintenance/status HTTP/1.1\r\nConnection: close\r\nHost: " + host
+          + (origin == null ? "" : "\r\nOrigin: " + origin) + "\r\nContent-Length: 2\r\n\r\n{}")
+          .getBytes(StandardCharsets.UTF_8));
+      var response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(response.startsWith("HTTP/1.1 " + status), response);
+      assertFalse(response.contains("Allow-Origin: *"), response);
+    }
+  }
+
   @Test
   void this_machine_and_clients_with_tls_read_reserved_keys() throws Exception {
     var range = "{'key':</registry/events/e>}";
     assertTrue(firstLine(LOCAL, "kv/range", range).contains("\"kvs\""));
     assertTrue(EquivalentGrpcCall.begin(plainAndSecure.getLast(), "/v3/kv/range", "", json(range)).contains("kvs"));
+  }
+
+  @Test
+  void a_client_is_looked_up_only_when_needed_and_again_after_a_failure() throws Exception {
+    var url = URI.create("http://127.0.0.1:" + ports.getFirst().getPort() + "/v3/lease/timetolive");
+    try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+        .localAddress(InetAddress.ofLiteral("127.0.0.3")).build()) {
+      var open = HttpRequest.newBuilder(url).POST(BodyPublishers.ofString(json("{'ID':2,'keys':true}"))).build();
+      var reserved = HttpRequest.newBuilder(url).POST(BodyPublishers.ofString(json("{'ID':1,'keys':true}"))).build();
+      assertEquals(200, client.send(open, BodyHandlers.ofString()).statusCode());
+      assertEquals(0, LOOKUPS.get());
+      assertTrue(client.send(reserved, BodyHandlers.ofString()).body().contains("permission denied"));
+      assertEquals(200, client.send(reserved, BodyHandlers.ofString()).statusCode());
+    }
   }
 }

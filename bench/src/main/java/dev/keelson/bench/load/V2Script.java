@@ -30,7 +30,7 @@ final class V2Script implements HttpScript {
     if (!missing) {
       key = random.nextInt(KEYS);
     }
-    var target = "/v2/keys/bench/" + client + "/" + key + " HTTP/1.1\r\nHost: bench\r\n";
+    var target = "/v2/keys/bench/" + client + "/" + key + " HTTP/1.1\r\nHost: localhost\r\n";
     var text = writes || missing
         ? "PUT " + target + "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: "
             + ("value=".length() + Workloads.VALUE_BYTES) + "\r\n\r\nvalue=" + value()

@@ -17,9 +17,11 @@ import dev.keelson.localcluster.plan.Obstacles;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.Settings;
 import dev.keelson.localcluster.plan.UpPlan;
+import dev.keelson.serving.owner.Administrators;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeSet;
 
 /**
  * Observes, plans, executes and waits, until a cluster is ready. The caller holds the directory's lock.
@@ -71,6 +73,7 @@ record Up(Path directory, Caller caller, Executor executor, boolean acceptsHollo
     var secrets = Observer.secrets(layout);
     try (var readiness = new Readiness(layout, executor)) {
       executor.execute(plan.start(running, secrets));
+      admitCaller(plan);
       readiness.members();
       if (layout.hasContainers()) {
         if (!running.files().contains("join")) {
@@ -89,6 +92,16 @@ record Up(Path directory, Caller caller, Executor executor, boolean acceptsHollo
         executor.execute(DownPlan.stop(layout, Observer.running(layout), Account.isRoot(), Observer.firewall(layout)));
       }
       throw new UserError(String.valueOf(failed.getMessage()), failed);
+    }
+  }
+
+  private void admitCaller(UpPlan plan) throws IOException {
+    var sudoUid = System.getenv().getOrDefault("SUDO_UID", "");
+    if (Account.isRoot() && sudoUid.matches("\\d{1,10}")) {
+      var uids = new TreeSet<>(Administrators.withThoseIn(plan.layout().file(Layout.STORE_ADMINS)));
+      if (uids.add(Long.valueOf(sudoUid))) {
+        executor.execute(plan.admit(uids));
+      }
     }
   }
 

@@ -4,11 +4,10 @@ import dev.keelson.images.registry.Registry;
 import dev.keelson.localcluster.machine.SavedSettings;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
+import dev.keelson.serving.owner.OwnerQueries;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -16,9 +15,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The forwarder of the cluster in a directory. Runs until it is killed. */
+/** The forwarder of the cluster in a directory, which is also its working directory. Runs until it is killed. */
 public final class HubMain {
-  private static final int CONNECT_MILLIS_MAX = 2000;
   private static final int ETCD_PORT = 2379;
   private static final int API_PORT = 6443;
 
@@ -27,7 +25,7 @@ public final class HubMain {
   /** Without the directory. The jars that it needs come first, so that the others are never opened. */
   public static List<String> command() {
     var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .sorted(Comparator.comparing(jar -> !jar.matches(".*/keelson-(localcluster|gotext|images)-[^/]*")))
+        .sorted(Comparator.comparing(jar -> !jar.matches(".*/keelson-(localcluster|gotext|images|serving)-[^/]*")))
         .collect(Collectors.joining(File.pathSeparator));
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms8m", "-Xmn4m", "-Xmx256m",
         "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError",
@@ -54,18 +52,11 @@ public final class HubMain {
       Registry.start(new InetSocketAddress(addresses.machine(), layout.registryPort()), layout.file("images/loaded"),
           layout.samples(), proxy::reaches);
     }
+    var forwarder = new Forwarder();
+    var _ = OwnerQueries.serve(Path.of(Layout.STORE_ADMINS_SOCKET), new StoreClients(layout, forwarder));
     for (int i : layout.indexes()) {
-      forward(layout.clientPort(i), new InetSocketAddress(addresses.node(i), ETCD_PORT));
-      forward(layout.apiPort(i), new InetSocketAddress(addresses.node(i), API_PORT));
+      forwarder.forward(layout.clientPort(i), new InetSocketAddress(addresses.node(i), ETCD_PORT));
+      forwarder.forward(layout.apiPort(i), new InetSocketAddress(addresses.node(i), API_PORT));
     }
-  }
-
-  static Relay forward(int port, InetSocketAddress target) throws IOException {
-    return Relay.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), client -> {
-      try (var server = new Socket()) {
-        server.connect(target, CONNECT_MILLIS_MAX);
-        Relay.join(client, server);
-      }
-    });
   }
 }

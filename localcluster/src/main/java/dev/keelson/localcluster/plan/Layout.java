@@ -18,6 +18,11 @@ import java.util.stream.IntStream;
 public record Layout(Path directory, Settings settings) {
   public static final int NODES_MAX = 3;
 
+  /** The file with the uids of those who have run {@code sudo keelson up}. */
+  public static final String STORE_ADMINS = "store-admins";
+  /** Used relative to the cluster's directory, whose path may be too long for a socket. */
+  public static final String STORE_ADMINS_SOCKET = "store-admins.sock";
+
   /** The process that forwards ports and serves the registry proxy; also the name of its pid file and log. */
   public static final String FORWARDER = "forwarder";
   public static final String REGISTRY = "registry";

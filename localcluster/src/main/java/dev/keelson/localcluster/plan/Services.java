@@ -2,6 +2,8 @@ package dev.keelson.localcluster.plan;
 
 import static dev.keelson.localcluster.plan.Scripts.word;
 
+import dev.keelson.serving.owner.Administrators;
+import dev.keelson.serving.owner.OwnerQueries;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,8 +29,10 @@ final class Services {
     return """
         #!/bin/sh
         export KEELSON_JAVA_OPTS="-Xms112m -XX:NewSize=48m -XX:TieredStopAtLevel=1 ${KEELSON_JAVA_OPTS:-}"
+        cd %12$s || exit
+        export %13$s=%14$s
         exec nice -n -10 %1$s server --name %2$s --data-dir %3$s \\
-          --listen-client-urls http://127.0.0.1:2379,http://%4$s:2379 --insecure-client-urls \\
+          --listen-client-urls http://127.0.0.1:2379,http://%4$s:2379 \\
           --advertise-client-urls http://%4$s:2379 \\
           --listen-peer-urls https://%4$s:2380 --initial-advertise-peer-urls https://%4$s:2380 \\
           --initial-cluster %5$s --initial-cluster-token keelson-dev --initial-cluster-state new \\
@@ -42,7 +46,8 @@ final class Services {
         list(families, Addresses::pods), list(families, Addresses::services), list(families, Addresses::balancers),
         word(layout.file("pki")), word(layout.kubeconfig(index)),
         SWITCHES.stream().flatMap(each -> layout.settings().find(each).map(value -> " --" + each.key() + "=" + value)
-            .stream()).collect(Collectors.joining()));
+            .stream()).collect(Collectors.joining()),
+        word(layout.directory()), OwnerQueries.SOCKET_VARIABLE, Layout.STORE_ADMINS_SOCKET);
   }
 
   static String agent(Layout layout, Host host, int index) {
@@ -78,7 +83,9 @@ final class Services {
   /** A member on the machine's loopback, without a node around it. */
   static List<String> bareMember(Layout layout, Host host, int index) {
     Function<Integer, String> peer = i -> "http://127.0.0.1:" + layout.peerPort(i);
-    return List.of(host.product().program(), "server", "--name", Layout.member(index),
+    return List.of("sh", "-c", "export \"$0\" && exec \"$@\"", // env would misread a program whose path has a "="
+        Administrators.FILE_VARIABLE + "=" + layout.file(Layout.STORE_ADMINS),
+        host.product().program(), "server", "--name", Layout.member(index),
         "--data-dir", layout.file(Layout.member(index) + ".etcd").toString(),
         "--listen-client-urls", layout.clientUrl(index), "--advertise-client-urls", layout.clientUrl(index),
         "--listen-peer-urls", peer.apply(index), "--initial-advertise-peer-urls", peer.apply(index),

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Starts what is missing of a local cluster. Between its parts, the caller waits for members and nodes. */
 public record UpPlan(Layout layout, Host host) {
@@ -121,8 +121,10 @@ public record UpPlan(Layout layout, Host host) {
     var hub = layout.name(Layout.HUB);
     var steps = new ArrayList<Step>(List.of(new CreateGroup(hub)));
     if (!running.processes().contains(Layout.FORWARDER)) {
-      steps.add(new Start(Layout.FORWARDER, Stream.concat(host.product().hubCommand().stream(),
-          Stream.of(layout.directory().toString())).toList(), Optional.of(hub)));
+      var command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", layout.directory().toString()));
+      command.addAll(host.product().hubCommand());
+      command.add(layout.directory().toString());
+      steps.add(new Start(Layout.FORWARDER, command, Optional.of(hub)));
     }
     if (layout.hasDockerRegistry() && !running.processes().contains(Layout.REGISTRY)) {
       var config = layout.file("registry.yml");
@@ -151,6 +153,12 @@ public record UpPlan(Layout layout, Host host) {
         Write.readable(disk.resolve("resolv.conf"), EgressPlan.nameServers(layout, host.network()).stream()
             .map(server -> "nameserver " + server + "\n").collect(Collectors.joining())),
         new Start(node, NetworkPlan.in(name, command), Optional.of(name)));
+  }
+
+  /** Gives these accounts full access to the store, also if the cluster runs already. */
+  public List<Step> admit(Set<Long> uids) {
+    return List.of(Write.secret(layout.file(Layout.STORE_ADMINS),
+        uids.stream().map(uid -> uid + "\n").collect(Collectors.joining())));
   }
 
   /** Agents wait for this file. Whoever can read it can add nodes. */

@@ -87,6 +87,6 @@ final class RegistryProxyTest {
   @Test
   void a_forwarded_port_carries_more_than_its_buffers() throws IOException {
     var text = "0123456789".repeat(300_000);
-    assertEquals(text, exchange(HubMain.forward(0, new InetSocketAddress(LOOPBACK, registry.port())), text));
+    assertEquals(text, exchange(new Forwarder().forward(0, new InetSocketAddress(LOOPBACK, registry.port())), text));
   }
 }

@@ -86,7 +86,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(names = "--insecure-client-urls", paramLabel = "BOOL", arity = "0..1", defaultValue = "false",
       fallbackValue = "true",
-      description = "Give other machines full access through http:// client URLs: keys under /registry (including"
+      description = "Give every client full access through http:// client URLs: keys under /registry (including"
           + " Secrets), snapshots, members and users. This bypasses Kubernetes authorization (default:"
           + " ${DEFAULT-VALUE}).")
   boolean insecureClientUrls;

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.program;
 
+import dev.keelson.api.etcd.auth.LocalClients;
 import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
@@ -18,12 +19,12 @@ record StoreExposure(Settings settings) {
   private static final List<String> KUBERNETES_KEYS = List.of("/registry/", HistoryKey.ROOT, "compact_rev_key");
 
   /**
-   * What other machines cannot use through plain client URLs.
+   * What only administrators of this machine can use through plain client URLs.
    *
    * @param accepted whether the operator has opened these URLs completely
    */
   static Reservation reservation(boolean accepted) {
-    return accepted ? Reservation.NONE : Reservation.of(KUBERNETES_KEYS);
+    return new Reservation(accepted ? List.of() : KUBERNETES_KEYS, new LocalClients(System.getenv()), true);
   }
 
   /**

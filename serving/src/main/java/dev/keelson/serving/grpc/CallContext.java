@@ -1,5 +1,7 @@
 package dev.keelson.serving.grpc;
 
+import dev.keelson.serving.http.AcceptedSocket;
+import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.h2.Stream;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -9,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What the application sees of a call besides its messages: the deadline that the client requested, and the client. */
-final class CallContext {
+public final class CallContext {
+  /** Set for calls over TCP without TLS. */
+  public static final Attributes.Key<AcceptedSocket> PLAIN_SOCKET = Attributes.Key.create("plain socket");
+
   private CallContext() {}
 
   static Context.CancellableContext of(@Nullable CharSequence timeout, ScheduledExecutorService timer) {
@@ -24,8 +29,21 @@ final class CallContext {
   static Attributes attributes(Stream stream) {
     var attributes = Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, stream.remoteAddress());
     var session = stream.tlsSession();
-    return session == null
-        ? attributes.build()
-        : attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session).build();
+    if (session == null) {
+      stream.socket().ifPresent(socket -> attributes.set(PLAIN_SOCKET, socket));
+    } else {
+      attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
+    }
+    return attributes.build();
+  }
+
+  /** For an HTTP request that stands for a call. Its certificate names no user, as in etcd. */
+  public static Attributes attributes(HttpCall call) {
+    if (call.scheme().equals("https")) {
+      return Attributes.EMPTY;
+    }
+    var attributes = Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, call.remoteAddress());
+    call.socket().ifPresent(socket -> attributes.set(PLAIN_SOCKET, socket));
+    return attributes.build();
   }
 }

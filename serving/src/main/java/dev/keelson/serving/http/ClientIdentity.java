@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
@@ -15,8 +16,10 @@ import javax.net.ssl.SSLSession;
  *
  * @param address loopback for clients of a unix socket, which have none
  * @param certificates as the client showed them, its own first; empty without TLS and when it has shown none
+ * @param socket empty without a TCP connection
  */
-public record ClientIdentity(InetSocketAddress address, boolean secure, List<X509Certificate> certificates) {
+public record ClientIdentity(
+    InetSocketAddress address, boolean secure, List<X509Certificate> certificates, Optional<AcceptedSocket> socket) {
   private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   /** To be called when the first bytes of a request are here: then the handshake is over. */
@@ -24,8 +27,8 @@ public record ClientIdentity(InetSocketAddress address, boolean secure, List<X50
     var address = channel.remoteAddress() instanceof InetSocketAddress tcp ? tcp : HERE;
     var tls = channel.pipeline().get(SslHandler.class);
     return tls == null
-        ? new ClientIdentity(address, false, List.of())
-        : new ClientIdentity(address, true, certificates(tls.engine().getSession()));
+        ? new ClientIdentity(address, false, List.of(), AcceptedSocket.of(channel))
+        : new ClientIdentity(address, true, certificates(tls.engine().getSession()), AcceptedSocket.of(channel));
   }
 
   private static List<X509Certificate> certificates(SSLSession session) {

@@ -43,6 +43,9 @@ public interface HttpCall {
 
   InetSocketAddress remoteAddress();
 
+  /** Empty without a TCP connection. */
+  Optional<AcceptedSocket> socket();
+
   /** {@code http} or {@code https}: what the connection is, whatever the request says. */
   String scheme();
 

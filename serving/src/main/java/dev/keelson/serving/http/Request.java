@@ -95,6 +95,11 @@ public final class Request implements HttpCall {
   }
 
   @Override
+  public Optional<AcceptedSocket> socket() {
+    return clientIdentity.socket();
+  }
+
+  @Override
   public String scheme() {
     return clientIdentity.secure() ? "https" : "http";
   }

@@ -58,6 +58,17 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    var listener = authenticated(call, headers, next);
+    return isWatch(call) && remoteGuard.restricts(call.getAttributes())
+        ? new ReservedWatches<>(call, listener, remoteGuard) : listener;
+  }
+
+  private static boolean isWatch(ServerCall<?, ?> call) {
+    return WatchGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
+  }
+
+  private <Q, A> ServerCall.Listener<Q> authenticated(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     boolean talks = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.BIDI_STREAMING;
     if (!accounts.now().enabled() && (talks || !remoteGuard.restricts(call.getAttributes()))) {
       return next.startCall(call, headers);
@@ -99,7 +110,8 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
 
   private CompletableFuture<Void> guarded(
       Object request, Attributes connection, Supplier<CompletableFuture<Void>> next) {
-    return remoteGuard.restricts(connection) ? remoteGuard.check(request).thenCompose(_ -> next.get()) : next.get();
+    return remoteGuard.restricts(connection)
+        ? remoteGuard.check(request, connection).thenCompose(_ -> next.get()) : next.get();
   }
 
   private static boolean isExempt(MethodDescriptor<?, ?> method) {
@@ -151,9 +163,8 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   /** Reasons are worded as Go words a status, which clients search for the part they know. */
   @Override
   public Function<KeyRange, Optional<String>> of(Metadata headers, Attributes connection) {
-    boolean restricted = remoteGuard.restricts(connection);
     return range -> {
-      if (restricted && remoteGuard.isReserved(range)) {
+      if (remoteGuard.restricts(connection) && remoteGuard.isReserved(range)) {
         return Optional.of(inGoWords(RemoteGuard.REFUSED));
       }
       if (!accounts.now().enabled()) {

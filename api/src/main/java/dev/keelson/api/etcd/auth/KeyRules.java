@@ -44,6 +44,11 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
     });
   }
 
+  /** Needs no leader, but misses keys that this member does not have yet. */
+  CompletableFuture<Boolean> writesKnownAttached(long lease) {
+    return reads.serializable(() -> isPermitted(lease, Kind.WRITE));
+  }
+
   /** Whether the caller may read the keys of all leases. */
   CompletableFuture<Boolean> readsAllAttached() {
     return reads.serializable(() -> {

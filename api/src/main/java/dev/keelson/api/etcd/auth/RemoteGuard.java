@@ -5,48 +5,77 @@ import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.DefragmentRequest;
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
+import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import dev.keelson.api.proto.etcd.LeaseLeasesRequest;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveRequest;
 import dev.keelson.api.proto.etcd.MemberListRequest;
 import dev.keelson.api.proto.etcd.StatusRequest;
+import dev.keelson.serving.grpc.CallContext;
+import dev.keelson.serving.owner.Connection;
+import dev.keelson.serving.owner.OwnerQueries;
 import dev.keelson.store.Store;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.grpc.Status;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Enforces a {@link Reservation}, whether or not users are enabled. Requests that are not listed are refused. */
 public final class RemoteGuard {
   /** Begins as etcd's error does, which clients search for. */
-  public static final String REFUSAL = EtcdError.PERMISSION_DENIED.text() + ": over http://, other machines cannot"
-      + " bypass the permissions of Kubernetes; connect from this machine, use an https:// client URL, or start the"
-      + " server with --insecure-client-urls";
+  public static final String REFUSAL = EtcdError.PERMISSION_DENIED.text() + ": over http://, only root and the server's"
+      + " own user, on its machine and outside containers, can bypass the permissions of Kubernetes; use sudo there,"
+      + " use an https:// client URL, or start the server with --insecure-client-urls";
   static final Status REFUSED = Status.PERMISSION_DENIED.withDescription(REFUSAL);
 
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteGuard.class);
+  private static final CompletableFuture<Boolean> YES = CompletableFuture.completedFuture(true);
+  /** The check of a lease reads all its keys. After so many, a lookup that ends them for an administrator pays off. */
+  private static final int LEASE_CHECKS_BEFORE_LOOKUP = 100;
+
+  /** One thread, which exits when idle. Each connection queues at most one task. */
+  private final Executor lookups = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+      Thread.ofPlatform().daemon().name("client-owner").factory());
   private final List<Bytes> prefixes;
-  private final Predicate<InetAddress> isThisMachine;
+  private final OwnerQueries.Check clients;
   private final KeyRules keys;
 
   RemoteGuard(Reservation reservation, Store store, Reads reads) {
     this.prefixes = reservation.prefixes().stream().map(Bytes::utf8).toList();
-    this.isThisMachine = reservation.isThisMachine();
+    this.clients = reservation.clients();
     this.keys = new KeyRules(store, reads, (_, range) -> !isReserved(range));
   }
 
-  /** Whether a client that connects from this address without TLS is restricted. */
-  public boolean restricts(InetSocketAddress client) {
-    return !prefixes.isEmpty() && !isThisMachine.test(client.getAddress());
+  /** Whether the client is not known to have full access. {@link #hasFullAccess} may change that. */
+  boolean restricts(Attributes connection) {
+    var socket = prefixes.isEmpty() ? null : connection.get(CallContext.PLAIN_SOCKET);
+    return socket != null && !socket.isAdministrator();
   }
 
-  boolean restricts(Attributes connection) {
-    return connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress client
-        && connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null && restricts(client);
+  /** Takes milliseconds the first time for a connection, so it is only for requests that need it. Never fails. */
+  public CompletableFuture<Boolean> hasFullAccess(Attributes connection) {
+    var socket = prefixes.isEmpty() ? null : connection.get(CallContext.PLAIN_SOCKET);
+    return socket == null ? YES : socket.check(this::isAdministrator, lookups);
+  }
+
+  private boolean isAdministrator(Connection connection) {
+    try {
+      return clients.isAdministrator(connection);
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("Failed to find the account of the client {}, so it is restricted for now: {}", connection.client(),
+          failed.toString());
+      throw new CompletionException(failed);
+    }
   }
 
   /** Whether a range includes a reserved key. */
@@ -55,14 +84,25 @@ public final class RemoteGuard {
         && prefixes.stream().anyMatch(prefix -> range.contains(prefix) || range.from().startsWith(prefix));
   }
 
-  /** Fails unless a restricted client may send the request. */
-  CompletableFuture<Void> check(Object request) {
-    return keys.permit(request).orElseGet(() -> CompletableFuture.completedFuture(isHarmless(request)))
-        .thenAccept(permitted -> {
-          if (!permitted) {
-            throw REFUSED.asRuntimeException();
-          }
-        });
+  /** Fails unless the client may send the request. */
+  CompletableFuture<Void> check(Object request, Attributes connection) {
+    // A renewal must survive a change of the leader. At worst, it prolongs a lease that has just got a reserved key.
+    var open = request instanceof LeaseKeepAliveRequest renewal ? keys.writesKnownAttached(renewal.getID())
+        : keys.permit(request).orElseGet(() -> CompletableFuture.completedFuture(isHarmless(request)));
+    if (open.state() == Future.State.SUCCESS && open.resultNow()) {
+      return CompletableFuture.allOf();
+    }
+    var socket = connection.get(CallContext.PLAIN_SOCKET);
+    if (socket != null && socket.countSlowCheck() == LEASE_CHECKS_BEFORE_LOOKUP) {
+      var _ = hasFullAccess(connection);
+    }
+    CompletableFuture<Boolean> permitted = open.exceptionally(_ -> false)
+        .thenCompose(harmless -> harmless ? YES : hasFullAccess(connection)).thenCompose(yes -> yes ? YES : open);
+    return permitted.thenAccept(yes -> {
+      if (!yes) {
+        throw REFUSED.asRuntimeException();
+      }
+    });
   }
 
   /** Not among them: a compaction ends the watches of reserved keys, and hashes let a client test guessed values. */

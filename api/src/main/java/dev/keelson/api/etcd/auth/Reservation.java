@@ -1,24 +1,20 @@
 package dev.keelson.api.etcd.auth;
 
-import java.net.InetAddress;
+import dev.keelson.serving.owner.OwnerQueries;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
- * The keys of a program that runs a member in its own process and has its own permissions for them. Clients on other
- * machines that connect without TLS can neither use these keys nor administer the member.
+ * The keys of a program that runs a member in its own process and has its own permissions for them. Of the clients
+ * that connect without TLS, only administrators can use these keys and administer the member.
  *
  * @param prefixes of the reserved keys; without any, no client is restricted
- * @param isThisMachine called on event loops, for each call
+ * @param clients called at most once for each connection, unless it fails
+ * @param refusesForeignPages whether web pages of other origins and hosts are refused unless flags allow them
  */
-public record Reservation(List<String> prefixes, Predicate<InetAddress> isThisMachine) {
-  public static final Reservation NONE = of(List.of());
+public record Reservation(List<String> prefixes, OwnerQueries.Check clients, boolean refusesForeignPages) {
+  public static final Reservation NONE = new Reservation(List.of(), _ -> true, false);
 
   public Reservation {
     prefixes = List.copyOf(prefixes);
-  }
-
-  public static Reservation of(List<String> prefixes) {
-    return new Reservation(prefixes, new OwnAddresses());
   }
 }

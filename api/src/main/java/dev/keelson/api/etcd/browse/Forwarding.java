@@ -20,7 +20,8 @@ record Forwarding(HttpCall call, Visitor visitor, Responder responder) implement
   private static final String CONTENT_TYPE = "Content-Type";
 
   Request request(String method, RequestTarget target, String contentType) {
-    var client = new ClientIdentity(call.remoteAddress(), call.scheme().equals("https"), visitor.certificates());
+    var client = new ClientIdentity(
+        call.remoteAddress(), call.scheme().equals("https"), visitor.certificates(), call.socket());
     return new Request(method, target, new OnlyContentType(contentType), call.body(), client, this);
   }
 

@@ -36,7 +36,7 @@ public record ClientSettings(
   public record KeepAlive(Duration intervalMin, Duration interval, Duration timeout) {}
 
   /**
-   * Restrictions for web pages that use this member; {@code *} means all.
+   * Restrictions for web pages that use this member; {@code *} means all. Empty if the flag is not given.
    *
    * @param origins that may read its responses
    * @param hosts allowed names of this server without TLS
@@ -74,8 +74,12 @@ public record ClientSettings(
             values.duration("grpc-keepalive-min-time"),
             values.duration("grpc-keepalive-interval"),
             values.duration("grpc-keepalive-timeout")),
-        new Pages(Set.copyOf(values.list("cors")), Set.copyOf(values.list("host-whitelist"))),
+        new Pages(given(values, "cors"), given(values, "host-whitelist")),
         values.number("quota-backend-bytes", Long.MIN_VALUE, Long.MAX_VALUE));
+  }
+
+  private static Set<String> given(Values values, String flag) {
+    return values.isGiven(flag) ? Set.copyOf(values.list(flag)) : Set.of();
   }
 
   /** Where HTTP has URLs of its own, etcd speaks only gRPC on the others. Here each serves both. */

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.gateway;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.serving.grpc.CallContext;
 import dev.keelson.serving.grpc.InProcessCall;
 import dev.keelson.serving.grpc.InProcessCalls;
 import dev.keelson.serving.grpc.Timeout;
@@ -11,7 +12,6 @@ import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.WebSocket;
 import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -60,7 +60,7 @@ public final class Gateway implements HttpHandler {
 
   @Override
   public void handle(HttpCall call) {
-    handle(call, attributes(call));
+    handle(call, CallContext.attributes(call));
   }
 
   /** Answers a request whose connection the services see with these attributes. */
@@ -175,13 +175,6 @@ public final class Gateway implements HttpHandler {
 
   private static IllegalStateException noProtobuf(MethodDescriptor<?, ?> method) {
     return new IllegalStateException(method.getFullMethodName() + " was not generated from a .proto file");
-  }
-
-  /** A call with an address and without a TLS session counts as plain, so one over TLS gets no address. */
-  private static Attributes attributes(HttpCall call) {
-    return call.scheme().equals("https")
-        ? Attributes.EMPTY
-        : Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, call.remoteAddress()).build();
   }
 
   /** What a gRPC client would send as metadata: the token, and whatever is marked as such. */

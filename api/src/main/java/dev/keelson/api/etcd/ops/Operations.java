@@ -5,13 +5,13 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.TimedApplier;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
-import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.metrics.GrpcMetrics;
 import dev.keelson.api.etcd.metrics.HealthMetrics;
 import dev.keelson.api.etcd.metrics.MemberFacts;
 import dev.keelson.api.etcd.metrics.MemberMetrics;
 import dev.keelson.api.etcd.metrics.PeerMetrics;
 import dev.keelson.api.etcd.metrics.WorkCounters;
+import dev.keelson.api.etcd.page.BrowserRules;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.metrics.Family;
@@ -77,7 +77,7 @@ public final class Operations {
    * @param apis handlers by path prefix
    * @param web which origins browsers may use
    */
-  public HttpHandler clientPages(Map<String, HttpHandler> apis, ClientSettings.Pages web) {
+  public HttpHandler clientPages(Map<String, HttpHandler> apis, BrowserRules web) {
     return OpsHandler.forClients(
         checks, health, registry, backend, version, apis, web);
   }

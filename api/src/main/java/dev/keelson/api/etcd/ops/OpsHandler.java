@@ -2,10 +2,8 @@ package dev.keelson.api.etcd.ops;
 
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
-import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.metrics.HealthMetrics;
-import dev.keelson.api.etcd.page.Cors;
-import dev.keelson.api.etcd.page.KnownHosts;
+import dev.keelson.api.etcd.page.BrowserRules;
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.page.TidyPaths;
@@ -30,11 +28,11 @@ final class OpsHandler implements HttpHandler {
   /** All pages of a client URL. */
   static HttpHandler forClients(
       Checks checks, HealthMetrics health, Registry registry, Backend backend, ClusterVersion version,
-      Map<String, HttpHandler> apis, ClientSettings.Pages web) {
+      Map<String, HttpHandler> apis, BrowserRules web) {
     var pages = monitoring(checks, health, registry);
     pages.put("/version", Texts.getOnly(call -> version(call, version.page())));
     pages.put("/debug/vars", new DebugVars(backend.replica(), backend.headers().memberId(), FileDescriptors::limit));
-    return new KnownHosts(web.hosts(), new Cors(web.origins(), new TidyPaths(new OpsHandler(pages, apis))));
+    return web.guarding(new TidyPaths(new OpsHandler(pages, apis)));
   }
 
   /** The pages of {@code --listen-metrics-urls}. */

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.page;
 
+import dev.keelson.serving.http.AcceptedSocket;
 import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
@@ -12,24 +13,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Allows web pages of given origins to use the API, or all of them, which is etcd's default. {@code OPTIONS} has an
  * empty response on every path.
  */
-public final class Cors implements HttpHandler {
-  private static final String ALL = "*";
-  private static final List<Header> HEADERS = headers(ALL);
+final class Cors implements HttpHandler {
+  private static final List<Header> HEADERS = headers(BrowserRules.ALL);
 
   private static final Header JSON = new Header("Content-Type", "application/json");
 
-  private final Set<String> origins;
+  private final BrowserRules rules;
   private final HttpHandler inner;
 
-  /** {@code origins} as browsers write them, or an asterisk for all. */
-  public Cors(Set<String> origins, HttpHandler inner) {
-    this.origins = Set.copyOf(origins);
+  Cors(BrowserRules rules, HttpHandler inner) {
+    this.rules = rules;
     this.inner = inner;
   }
 
@@ -41,18 +39,28 @@ public final class Cors implements HttpHandler {
   }
 
   private List<Header> headers(HttpCall call) {
-    if (origins.isEmpty() || origins.contains(ALL)) {
+    if (rules.origins().contains(BrowserRules.ALL)) {
       return HEADERS;
     }
-    return call.header("Origin").filter(origins::contains).map(Cors::headers).orElse(List.of());
+    return call.header("Origin").filter(origin -> rules.origins().contains(origin) || isOwn(origin, call))
+        .map(Cors::headers).orElse(List.of());
+  }
+
+  /** WebSocket libraries send the server's own origin. */
+  private boolean isOwn(String origin, HttpCall call) {
+    return rules.refusesOthers() && origin.equals(call.scheme() + "://" + call.header("Host").orElse(""));
   }
 
   @Override
   public void handle(HttpCall call) {
-    if (call.method().equals("OPTIONS")) {
-      call.respond(200, "", new byte[0], headers(call));
+    var permission = headers(call);
+    if (rules.refusesOthers() && permission.isEmpty() && call.header("Origin").isPresent()) {
+      // Browsers send a POST with text/plain without a preflight, so omitting the headers would not stop a write.
+      Texts.error(call, 403, "requests from web pages of other origins are refused; allow this origin with --cors");
+    } else if (call.method().equals("OPTIONS")) {
+      call.respond(200, "", new byte[0], permission);
     } else {
-      inner.handle(new Opened(call, headers(call)));
+      inner.handle(new Opened(call, permission));
     }
   }
 
@@ -101,6 +109,11 @@ public final class Cors implements HttpHandler {
     @Override
     public InetSocketAddress remoteAddress() {
       return call.remoteAddress();
+    }
+
+    @Override
+    public Optional<AcceptedSocket> socket() {
+      return call.socket();
     }
 
     @Override

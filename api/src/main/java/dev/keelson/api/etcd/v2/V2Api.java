@@ -14,6 +14,7 @@ import dev.keelson.api.etcd.v2.keys.KeysPage;
 import dev.keelson.api.etcd.v2.members.MachinesPage;
 import dev.keelson.api.etcd.v2.members.MembersPage;
 import dev.keelson.api.etcd.v2.text.Answers;
+import dev.keelson.serving.grpc.CallContext;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import java.util.LinkedHashMap;
@@ -68,10 +69,24 @@ public final class V2Api implements HttpHandler {
     var path = call.pathOctets();
     if (KeysPage.serves(path)) {
       keys.handle(call);
-    } else if (isAdministration(call.method(), path) && call.scheme().equals("http")
-        && remoteGuard.restricts(call.remoteAddress())) {
-      Answers.message(call, 403, RemoteGuard.REFUSAL, Map.of());
-    } else if (MembersPage.serves(path)) {
+    } else if (isAdministration(call.method(), path)) {
+      var _ = remoteGuard.hasFullAccess(CallContext.attributes(call)).thenAccept(full -> {
+        if (full) {
+          route(call, path);
+        } else {
+          Answers.message(call, 403, RemoteGuard.REFUSAL, Map.of());
+        }
+      }).exceptionally(broken -> {
+        Answers.message(call, 500, String.valueOf(broken.getMessage()), Map.of());
+        return null;
+      });
+    } else {
+      route(call, path);
+    }
+  }
+
+  private void route(HttpCall call, String path) {
+    if (MembersPage.serves(path)) {
       members.handle(call);
     } else if (AuthPage.serves(path)) {
       auth.handle(call);

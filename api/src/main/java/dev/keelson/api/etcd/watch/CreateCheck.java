@@ -10,7 +10,7 @@ import dev.keelson.store.watch.event.WatchRequest;
 import java.util.Optional;
 
 /** Validates a create request. The error texts are etcd's, which clients search for. */
-final class CreateCheck {
+public final class CreateCheck {
   private static final String DUPLICATE_ID = "mvcc: duplicate watch ID provided on the WatchStream";
   private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
 
@@ -39,7 +39,7 @@ final class CreateCheck {
         request.getProgressNotify());
   }
 
-  static KeyRange range(WatchCreateRequest request) {
+  public static KeyRange range(WatchCreateRequest request) {
     Bytes key = request.getKey().isEmpty() ? LEAST_KEY : bytes(request.getKey());
     return KeyRange.of(key, bytes(request.getRangeEnd()));
   }

@@ -13,8 +13,8 @@ import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.call.TimedApplier;
 import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
-import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
+import dev.keelson.api.etcd.page.BrowserRules;
 import dev.keelson.serving.grpc.Echo;
 import dev.keelson.serving.grpc.GrpcTestServer;
 import dev.keelson.serving.http.server.HttpServerLimits;
@@ -51,8 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class OpsTest {
-  private static final ClientSettings.Pages PAGES =
-      new ClientSettings.Pages(Set.of("*"), Set.of("*"));
+  private static final BrowserRules PAGES = BrowserRules.open(Set.of("*"), Set.of("*"));
   private static final long MEMBER = 0xbac7;
   private static final String UNARY =
       "grpc_method=\"Unary\",grpc_service=\"test.Echo\",grpc_type=\"unary\"";

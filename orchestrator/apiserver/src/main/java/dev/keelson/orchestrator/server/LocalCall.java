@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.call.InProcessCall;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Transport.Request;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.serving.http.AcceptedSocket;
 import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import java.net.InetAddress;
@@ -125,6 +126,11 @@ final class LocalCall implements InProcessCall {
   @Override
   public InetSocketAddress remoteAddress() {
     return HERE;
+  }
+
+  @Override
+  public Optional<AcceptedSocket> socket() {
+    return Optional.empty();
   }
 
   @Override

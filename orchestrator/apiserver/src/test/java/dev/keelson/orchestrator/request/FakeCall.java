@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.request;
 
+import dev.keelson.serving.http.AcceptedSocket;
 import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
@@ -135,6 +136,11 @@ public final class FakeCall implements HttpCall {
   @Override
   public InetSocketAddress remoteAddress() {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+  }
+
+  @Override
+  public Optional<AcceptedSocket> socket() {
+    return Optional.empty();
   }
 
   @Override

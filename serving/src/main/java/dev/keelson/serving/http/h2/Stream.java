@@ -1,5 +1,6 @@
 package dev.keelson.serving.http.h2;
 
+import dev.keelson.serving.http.AcceptedSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelFuture;
@@ -9,6 +10,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
+import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,11 @@ public final class Stream {
 
   public SocketAddress remoteAddress() {
     return session.context().channel().remoteAddress();
+  }
+
+  /** Empty without a TCP connection. */
+  public Optional<AcceptedSocket> socket() {
+    return AcceptedSocket.of(session.context().channel());
   }
 
   /** Null without TLS. */

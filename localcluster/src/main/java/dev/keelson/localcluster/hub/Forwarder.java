@@ -1,0 +1,50 @@
+package dev.keelson.localcluster.hub;
+
+import dev.keelson.serving.owner.Connection;
+import dev.keelson.serving.owner.OwnerQueries;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Forwards loopback ports to the nodes, and remembers for whom it has opened each connection. Any thread. */
+final class Forwarder {
+  private static final int CONNECT_MILLIS_MAX = 2000;
+
+  /** By the connection to the node. */
+  private final Map<Connection, Socket> clients = new ConcurrentHashMap<>();
+
+  Relay forward(int port, InetSocketAddress target) throws IOException {
+    return Relay.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), client -> {
+      try (var server = new Socket()) {
+        server.connect(target, CONNECT_MILLIS_MAX);
+        var onward = new Connection((InetSocketAddress) server.getLocalSocketAddress(), target);
+        clients.put(onward, client);
+        try {
+          Relay.join(client, server);
+        } finally {
+          clients.remove(onward, client);
+        }
+      }
+    });
+  }
+
+  /** Checks the connection for which this one was opened, or else this one. */
+  boolean checkOrigin(Connection connection, OwnerQueries.Check check) throws IOException {
+    var client = clients.get(connection);
+    if (client == null) {
+      return check.isAdministrator(connection);
+    }
+    var origin = ends(client);
+    // After a reset, the check may have seen another client that has the same port.
+    return check.isAdministrator(origin)
+        && clients.values().stream().filter(each -> ends(each).equals(origin)).count() == 1 && !client.isClosed();
+  }
+
+  private static Connection ends(Socket client) {
+    return new Connection(
+        (InetSocketAddress) client.getRemoteSocketAddress(), (InetSocketAddress) client.getLocalSocketAddress());
+  }
+}

@@ -1,0 +1,6 @@
+package dev.keelson.serving.owner;
+
+import java.net.InetSocketAddress;
+
+/** The two ends of a TCP connection. */
+public record Connection(InetSocketAddress client, InetSocketAddress server) {}

@@ -1,0 +1,81 @@
+package dev.keelson.serving.owner;
+
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Lets a server in a node of {@code keelson up} query a process outside about clients that it cannot see itself. One
+ * connection to a Unix socket carries one query.
+ */
+public final class OwnerQueries {
+  /** {@code keelson up} gives its servers the path of the socket in this variable. */
+  public static final String SOCKET_VARIABLE = "KEELSON_STORE_ADMINS_SOCKET";
+
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
+
+  /** May block. */
+  @FunctionalInterface
+  public interface Check {
+    boolean isAdministrator(Connection connection) throws IOException;
+  }
+
+  private OwnerQueries() {}
+
+  public static boolean isAdministrator(Path socket, Connection connection) throws IOException {
+    try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket)); var selector = Selector.open()) {
+      var out = new DataOutputStream(Channels.newOutputStream(channel));
+      for (var end : List.of(connection.client(), connection.server())) {
+        out.writeUTF(end.getAddress().getHostAddress());
+        out.writeShort(end.getPort());
+      }
+      channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+      selector.select(RESPONSE_MAX.toMillis());
+      var response = ByteBuffer.allocate(1);
+      if (channel.read(response) != 1) {
+        throw new IOException("no response from " + socket);
+      }
+      return response.get(0) == 1;
+    }
+  }
+
+  /** Serves processes of this account, one at a time, until the result is closed. */
+  public static Closeable serve(Path socket, Check check) throws IOException {
+    Files.deleteIfExists(socket);
+    var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
+    Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
+    Thread.ofPlatform().daemon().name("owner-queries").start(() -> {
+      while (listener.isOpen()) {
+        try (var channel = listener.accept()) {
+          var in = new DataInputStream(Channels.newInputStream(channel));
+          Channels.newOutputStream(channel).write(check.isAdministrator(new Connection(end(in), end(in))) ? 1 : 0);
+        } catch (IOException | RuntimeException _) {
+          LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos()); // the server logs that it got no response
+        }
+      }
+    });
+    return listener;
+  }
+
+  private static InetSocketAddress end(DataInputStream in) throws IOException {
+    return new InetSocketAddress(InetAddress.ofLiteral(in.readUTF()), in.readUnsignedShort());
+  }
+}
