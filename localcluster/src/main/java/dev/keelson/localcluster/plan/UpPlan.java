@@ -150,6 +150,8 @@ public record UpPlan(Layout layout, Host host) {
     return List.of(new RemoveGroup(name), new CreateGroup(name),
         Write.program(disk.resolve("services/member"), Services.member(layout, host, index)),
         Write.program(disk.resolve("services/agent"), Services.agent(layout, host, index)),
+        Write.readable(disk.resolve("etc/subuid"), subordinateIds(index)),
+        Write.readable(disk.resolve("etc/subgid"), subordinateIds(index)),
         Write.readable(disk.resolve("resolv.conf"), EgressPlan.nameServers(layout, host.network()).stream()
             .map(server -> "nameserver " + server + "\n").collect(Collectors.joining())),
         new Start(node, NetworkPlan.in(name, command), Optional.of(name)));
@@ -159,6 +161,15 @@ public record UpPlan(Layout layout, Host host) {
   public List<Step> admit(Set<Long> uids) {
     return List.of(Write.secret(layout.file(Layout.STORE_ADMINS),
         uids.stream().map(uid -> uid + "\n").collect(Collectors.joining())));
+  }
+
+  /**
+   * The nodes share a kernel, so each has its own IDs for the user namespaces of 256 pods. They lie above those that
+   * useradd, LXD and systemd assign.
+   */
+  private static String subordinateIds(int index) {
+    int count = 256 << 16;
+    return "kubelet:" + (0x7000_0000 + index * count) + ":" + count + "\n";
   }
 
   /** Agents wait for this file. Whoever can read it can add nodes. */
