@@ -96,7 +96,7 @@ class DrainTest {
     var _ = blocked.get();
     try (var queued = new Wire(server.address()).send(GET)) {
       draining.start();
-      while (draining.isAlive() && draining.getState() != Thread.State.WAITING) {
+      while (draining.isAlive() && draining.getState() != Thread.State.TIMED_WAITING) {
         Thread.onSpinWait();
       }
       released.complete(true);
@@ -104,6 +104,14 @@ class DrainTest {
       assertTrue(response.endsWith("0 bytes"), response);
     }
     draining.join();
+  }
+
+  @Test
+  void a_loop_that_hangs_does_not_keep_the_server_from_stopping() throws Exception {
+    client.send(GET.replace(" / ", " /block "));
+    var _ = blocked.get();
+    var stopping = Thread.ofPlatform().start(() -> server.http().drain(Duration.ZERO));
+    assertTrue(stopping.join(Duration.ofSeconds(50)));
   }
 
   @Test

@@ -83,7 +83,7 @@ public final class HttpServer implements AutoCloseable {
    * spent waiting for the first requests of new connections: clients do not repeat those. May be repeated.
    */
   public void drain(Duration grace) {
-    listeners.close();
+    listeners.close(grace.plus(LOOPS_END_MAX));
     var ticker = loops.group().ticker();
     long end = ticker.nanoTime() + grace.toNanos();
     tracker.awaitFirstRequests(grace.dividedBy(2));

@@ -11,6 +11,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -60,16 +61,19 @@ final class Listeners {
   /**
    * Closes them all, and returns when the last connections have their pipelines. The kernel resets connections that
    * are not accepted by then, and they pile up while a loop is busy. So the listeners first move to an idle one.
+   * A loop that hangs for longer than {@code limit} closes its listener when it resumes.
    */
-  synchronized void close() {
+  synchronized void close(Duration limit) {
     var open = channels.stream().filter(Channel::isOpen).toList();
     if (open.isEmpty()) {
       return;
     }
     var acceptor = Loops.group(1, loops.epoll());
+    long end = acceptor.ticker().nanoTime() + limit.toNanos();
     for (var listener : open) {
-      listener.deregister().awaitUninterruptibly();
-      acceptor.register(listener).awaitUninterruptibly();
+      if (await(listener.deregister(), end)) {
+        await(acceptor.register(listener), end);
+      }
     }
     acceptor.execute(() -> open.forEach(listener -> {
       // Scheduled on the loop itself, so that it accepts at least once in between.
@@ -77,9 +81,18 @@ final class Listeners {
         var _ = listener.close();
       }, LAST_ACCEPTS.toMillis(), TimeUnit.MILLISECONDS);
     }));
-    open.forEach(listener -> listener.closeFuture().awaitUninterruptibly());
-    acceptor.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
-    loops.group().forEach(loop -> loop.submit(() -> {}).awaitUninterruptibly());
+    for (var listener : open) {
+      if (!await(listener.closeFuture(), end)) {
+        var _ = listener.close();
+      }
+    }
+    channels.clear();
+    await(acceptor.shutdownGracefully(0, 0, TimeUnit.SECONDS), end);
+    loops.group().forEach(loop -> await(loop.submit(() -> {}), end));
+  }
+
+  private boolean await(Future<?> step, long endNanos) {
+    return step.awaitUninterruptibly(endNanos - loops.group().ticker().nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   private Channel listen(ServerBootstrap server, InetSocketAddress address) throws IOException {
