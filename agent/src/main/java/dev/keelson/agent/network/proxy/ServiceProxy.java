@@ -65,6 +65,7 @@ public final class ServiceProxy implements AutoCloseable {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Tools tools;
   private final List<Runnable> silences = new ArrayList<>();
+  private final DepartedServers departed = new DepartedServers(DepartedServers.GRACE, this::forget);
   private NodeAddresses nodeAddresses = NodeAddresses.NONE;
 
   private ServiceProxy(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
@@ -219,6 +220,10 @@ public final class ServiceProxy implements AutoCloseable {
         : left(PlanChange.flat(change.services()))) {
       forget(flow);
     }
+    if (on && change.former().containsKey(ClusterAddresses.SERVERS)) {
+      departed.update(change.former().get(ClusterAddresses.SERVERS),
+          change.next().getOrDefault(ClusterAddresses.SERVERS, List.of()));
+    }
     plans.written();
     ready.complete(null);
   }
@@ -290,5 +295,6 @@ public final class ServiceProxy implements AutoCloseable {
   public void close() {
     silences.forEach(Runnable::run);
     rounds.close();
+    departed.close();
   }
 }

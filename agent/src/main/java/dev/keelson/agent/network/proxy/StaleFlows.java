@@ -27,22 +27,22 @@ final class StaleFlows {
 
   private StaleFlows() {}
 
-  /** The arguments of {@code conntrack} for each kind of flow. Of TCP, only connections to API servers are touched. */
+  /** The arguments of {@code conntrack} for each kind of flow. */
   static List<List<String>> between(Collection<PortPlan> before, Collection<PortPlan> after) {
     Map<Key, PortPlan> now = new HashMap<>();
-    after.stream().filter(StaleFlows::isMoved).forEach(plan -> now.put(Key.of(plan), plan));
+    after.stream().filter(StaleFlows::isDatagrams).forEach(plan -> now.put(Key.of(plan), plan));
     Map<Key, PortPlan> then = new HashMap<>();
-    before.stream().filter(StaleFlows::isMoved).forEach(plan -> then.put(Key.of(plan), plan));
+    before.stream().filter(StaleFlows::isDatagrams).forEach(plan -> then.put(Key.of(plan), plan));
     var stale = new ArrayList<List<String>>();
     then.forEach((key, plan) -> {
       var left = now.containsKey(key) ? endpoints(now.get(key)) : Set.<Endpoint>of();
       endpoints(plan).stream().filter(endpoint -> !left.contains(endpoint))
-          .forEach(endpoint -> stale.addAll(flows(plan, List.of("--dst-nat", endpoint.address()))));
+          .forEach(endpoint -> stale.addAll(to(plan, endpoint)));
     });
     // A flow that started before there was an endpoint, or at a port that did not exist yet, has no destination and
     // keeps that.
     now.forEach((key, plan) -> {
-      if (isDatagrams(plan) && !Objects.equals(plan, then.get(key))) {
+      if (!Objects.equals(plan, then.get(key))) {
         var known = then.containsKey(key) ? led(then.get(key)) : Set.<List<String>>of();
         led(plan).stream().filter(flow -> !known.contains(flow)).forEach(stale::add);
       }
@@ -55,13 +55,9 @@ final class StaleFlows {
     return endpoints(plan).isEmpty() ? Set.of() : new LinkedHashSet<>(flows(plan, List.of()));
   }
 
-  /**
-   * A machine without power does not close its connections. Without its conntrack entry, the next packet of such a
-   * connection reaches a live API server, which resets it, and the client connects again.
-   */
-  private static boolean isMoved(PortPlan plan) {
-    return isDatagrams(plan)
-        || (plan.name().namespace().equals("default") && plan.name().service().equals("kubernetes"));
+  /** The flows of a port that lead to this endpoint. */
+  static List<List<String>> to(PortPlan plan, Endpoint endpoint) {
+    return flows(plan, List.of("--dst-nat", endpoint.address()));
   }
 
   static boolean isDatagrams(PortPlan plan) {

@@ -48,9 +48,9 @@ class StaleFlowsTest {
   }
 
   @Test
-  void connections_to_an_api_server_that_is_gone_are_forgotten() {
+  void connections_to_an_api_server_are_not_cut_when_it_leaves() {
     var spec = "{clusterIP: '10.96.0.1', ports: [{port: 443}]}";
-    assertEquals(List.of("-D -f ipv4 -p tcp --orig-port-dst 443 --orig-dst 10.96.0.1 --dst-nat 10.0.0.1"), between(
+    assertEquals(List.of(), between(
         new SampleCluster().service("kubernetes", spec).endpoints(6443, "10.0.0.1", "10.0.0.2"),
         new SampleCluster().service("kubernetes", spec).endpoints(6443, "10.0.0.2", "10.0.0.3")));
   }
