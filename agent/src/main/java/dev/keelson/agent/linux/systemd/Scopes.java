@@ -30,7 +30,8 @@ public final class Scopes {
 
     private static boolean succeeds() {
       try {
-        Tools.HERE.run(command(PROBE, ownService(), List.of("true")).toArray(String[]::new));
+        // Not ordered before the agent's unit: the scope would wait for a stopping agent, which waits for this result.
+        Tools.HERE.run(command(PROBE, Optional.empty(), List.of("true")).toArray(String[]::new));
         return true;
       } catch (ToolFailure failed) {
         LOG.warn("Failed to create a systemd scope, so containers outlive the agent's unit only with"
