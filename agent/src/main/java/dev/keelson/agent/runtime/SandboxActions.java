@@ -121,7 +121,7 @@ final class SandboxActions {
     } else if (pod.run().isSandboxed()) {
       lost(pod, id);
     } else {
-      clear(pod, id);
+      stop(pod, id);
       prepare(pod);
     }
   }
@@ -167,18 +167,18 @@ final class SandboxActions {
 
   private void lost(RuntimePod pod, String id) {
     if (pod.hasSandbox(id) && pod.run().isSandboxed()) {
-      clear(pod, id);
+      stop(pod, id);
       signalSender.handle(pod, new Signal.SandboxLost());
     }
   }
 
-  /** The pod gets another sandbox. */
-  private void clear(RuntimePod pod, String id) {
+  /** A removal would lose the exit codes, so it waits until the pod gets its next sandbox or ends. */
+  private void stop(RuntimePod pod, String id) {
     pod.dropSandbox();
     pod.tasks.then(() -> {
       pod.taskState.sandbox = Optional.empty();
       try {
-        sandboxes.clear(id);
+        sandboxes.stop(id);
       } catch (CriFailure failed) {
         warnNotRemoved(pod, failed); // It is tried again before the next sandbox is created.
       }

@@ -202,9 +202,14 @@ final class FakeRuntime implements AutoCloseable {
             each.getId(), each.toBuilder().setState(ContainerState.CONTAINER_UNKNOWN).build()));
   }
 
+  /** The other containers keep running. */
+  synchronized void killPauseContainers() {
+    sandboxes.replaceAll((_, each) -> each.toBuilder().setState(PodSandboxState.SANDBOX_NOTREADY).build());
+  }
+
   /** As when the machine has been started anew. */
   synchronized void loseSandboxes() {
-    sandboxes.replaceAll((_, each) -> each.toBuilder().setState(PodSandboxState.SANDBOX_NOTREADY).build());
+    killPauseContainers();
     containers.keySet().forEach(this::exit);
   }
 

@@ -776,4 +776,23 @@ final class PodNodeTest {
       }
     }
   }
+
+  @Test
+  void exit_codes_are_read_before_a_dead_sandbox_is_removed() throws Exception {
+    var pod = pod(1);
+    pod.withObject("/spec").put("restartPolicy", "Never");
+    pod.withArray("/spec/containers").remove(1);
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"));
+        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      until(statuses, "/containerStatuses/0/state/running");
+      runtime.breakStop(true); // the container ends only with its sandbox
+      runtime.killPauseContainers();
+      var ended = "/containerStatuses/0/state/terminated";
+      assertEquals(1, until(statuses, ended).at(ended + "/exitCode").asInt());
+      assertEquals("", runtime.awaitEmpty(PATIENCE));
+    }
+  }
 }

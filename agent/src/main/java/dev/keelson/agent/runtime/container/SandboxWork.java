@@ -219,8 +219,13 @@ public final class SandboxWork {
     } catch (CriFailure refused) {
       LOG.atDebug().addKeyValue("sandbox", id).log("Failed to remove sandbox; stopping it first: {}", refused.text());
     }
-    retries.until("stop pod sandbox " + id, () -> podDependencies.cri().sandboxes().stop(id));
+    stop(id);
     retries.until("remove pod sandbox " + id, () -> podDependencies.cri().sandboxes().remove(id));
+  }
+
+  /** Kills the sandbox's containers, whose statuses remain, and releases its addresses. */
+  public void stop(String id) throws CriFailure, InterruptedException {
+    retries.until("stop pod sandbox " + id, () -> podDependencies.cri().sandboxes().stop(id));
   }
 
   /** Removes all sandboxes of a pod, including those whose creation was never confirmed. */
