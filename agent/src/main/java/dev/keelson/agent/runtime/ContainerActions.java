@@ -79,26 +79,26 @@ final class ContainerActions {
         var sandbox = pod.taskState.sandbox.orElseThrow(
             () -> new ContainerWork.StartFailure("CreateContainerError", "the pod's sandbox no longer exists"));
         var begun = found.isPresent() ? containers.found(container.json(), found.get())
-            : containers.begin(object, container.json(), attempt, sandbox, target, id -> signalSender.then(
+            : containers.begin(object, container.json(), attempt, sandbox, target, id -> signalSender.then(pod,
                 () -> starts(pod, new Starting(container, id, attempt, preStop, Optional.empty()))));
         var running = new Running(container, begun.id(), logAttempt, preStop);
         if (begun.hookFailure().isPresent()) {
           failedHook(pod, object, running, begun, sandbox.address());
         } else {
-          signalSender.then(() -> began(pod, running, begun));
+          signalSender.then(pod, () -> began(pod, running, begun));
         }
       } catch (ContainerWork.StartFailure failed) {
         // A found container runs, although the runtime did not answer. The next attempt must not start a second one.
-        found.ifPresent(id -> signalSender.then(() -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
-        signalSender.then(() -> startFailed(pod, name, attempt, failed));
+        found.ifPresent(id -> signalSender.then(pod, () -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
+        signalSender.then(pod, () -> startFailed(pod, name, attempt, failed));
       } catch (CriFailure notStopped) {
         // After a failed postStart hook. The next attempt removes the container, because it needs its name.
         var failed = new ContainerWork.StartFailure("CreateContainerError", notStopped.text());
-        signalSender.then(() -> startFailed(pod, name, attempt, failed));
+        signalSender.then(pod, () -> startFailed(pod, name, attempt, failed));
       } catch (RuntimeException | StackOverflowError broken) {
         // The pod's own content may cause these, so they must neither stop the agent nor leave the pod waiting.
         var failed = new ContainerWork.StartFailure("CreateContainerError", broken.toString());
-        signalSender.then(() -> startFailed(pod, name, attempt, failed));
+        signalSender.then(pod, () -> startFailed(pod, name, attempt, failed));
       }
     });
   }
@@ -120,7 +120,7 @@ final class ContainerActions {
     }
     var failed = new Signal.PostStartFailed(container.name(), begun.hookFailure().orElseThrow(), begun.instance(),
         containers.collect(object, container.json(), begun.id()));
-    signalSender.then(() -> {
+    signalSender.then(pod, () -> {
       pod.deactivate(container.name());
       signalSender.handle(pod, failed);
     });
@@ -158,7 +158,7 @@ final class ContainerActions {
     var container = running.spec();
     pod.put(container.name(), running);
     prober.begin(pod.pod(), container, running.id(), pod.run().address(), since,
-        signal -> signalSender.post(pod, signal),
+        signal -> signalSender.postProbeResult(pod, signal),
         (reason, message) -> signalSender.warn(pod, container, reason, message));
   }
 
@@ -193,7 +193,7 @@ final class ContainerActions {
   private void checkExit(RuntimePod pod, ObjectNode object, Running running) {
     try {
       containers.ended(object, running.spec().json(), running.id()).ifPresent(
-          end -> signalSender.then(() -> ended(pod, running.spec().name(), running.id(), end)));
+          end -> signalSender.then(pod, () -> ended(pod, running.spec().name(), running.id(), end)));
     } catch (CriFailure unknown) {
       // The next periodic check asks again.
     }

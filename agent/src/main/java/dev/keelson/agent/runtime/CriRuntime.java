@@ -182,8 +182,9 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     threads.start(() -> {
       pod.pulls.acquire();
       try {
-        images.fetch(object, container, signal -> signalSender.post(pod, signal), (reason, message) ->
-            signalSender.then(() -> signalSender.record(pod, new Action.RecordEvent(false, reason, message, ""))));
+        images.fetch(object, container, signal -> signalSender.post(pod, signal),
+            (reason, message) -> signalSender.then(pod,
+                () -> signalSender.record(pod, new Action.RecordEvent(false, reason, message, ""))));
       } catch (RuntimeException | StackOverflowError broken) {
         // Otherwise the state machine would wait for the image forever.
         signalSender.post(pod, new Signal.PullFailed(container.name(), "ErrImagePull", broken.toString()));

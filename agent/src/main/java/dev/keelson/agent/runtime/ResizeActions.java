@@ -38,7 +38,7 @@ final class ResizeActions {
     pod.tasks.then(() -> {
       var result = pod.taskState.sandbox.isPresent() ? attempt(object, ids)
           : new ResizeResult(Set.of(), Optional.of("the pod's sandbox is not ready"));
-      signalSender.then(() -> done.accept(result));
+      signalSender.then(pod, () -> done.accept(result));
     });
   }
 
@@ -85,7 +85,7 @@ final class ResizeActions {
   private void verify(RuntimePod pod, ObjectNode believed, String name, String id) {
     try {
       if (work.differs(believed, name, id)) {
-        signalSender.then(() -> {
+        signalSender.then(pod, () -> {
           pod.resize().drifted(name, pod.generation());
           signalSender.handle(pod, new Signal.Tick());
         });

@@ -23,6 +23,8 @@ final class RuntimePod extends TrackedPod {
   final TaskState taskState = new TaskState();
   /** Limits the pod's concurrent pulls: it may have thousands of containers, and each pull parses its secrets. */
   final Semaphore pulls = new Semaphore(4, true);
+  /** Limits the pod's results that wait for the loop, where each takes time in proportion to the pod's size. */
+  final Semaphore loopShare = new Semaphore(16, true);
 
   /** Measures the pod's first start; empty once it runs, and for a pod that an earlier agent started. */
   Optional<Timer.Span> firstStart = Optional.empty();

@@ -56,7 +56,7 @@ final class SandboxActions {
         var sandbox = sandboxes.make(object, attempt);
         pod.taskState.sandboxRefusals = 0;
         pod.taskState.sandbox = Optional.of(sandbox);
-        signalSender.then(() -> made(pod, sandbox));
+        signalSender.then(pod, () -> made(pod, sandbox));
       } catch (AllocationFailure failed) {
         notAllocated(pod, failed);
       } catch (SandboxWork.SandboxFailure failed) {
@@ -103,7 +103,7 @@ final class SandboxActions {
       try {
         var sandbox = sandboxes.found(object, id, attempt);
         pod.taskState.sandbox = Optional.of(sandbox);
-        signalSender.then(() -> made(pod, sandbox));
+        signalSender.then(pod, () -> made(pod, sandbox));
       } catch (SandboxWork.SandboxFailure failed) {
         boolean lost = sandboxes.isLost(id);
         signalSender.after(lost ? Duration.ZERO : RETRY, () -> unfound(pod, id, lost));
@@ -148,7 +148,7 @@ final class SandboxActions {
     pod.sandboxId().filter(id -> pod.run().isSandboxed() && !inventory.isReady(id)).ifPresent(id ->
         threads.startUnlessRunning(id, () -> {
           if (sandboxes.isLost(id)) {
-            signalSender.then(() -> lost(pod, id));
+            signalSender.then(pod, () -> lost(pod, id));
           }
         }));
   }

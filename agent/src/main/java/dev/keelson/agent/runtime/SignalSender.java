@@ -45,12 +45,17 @@ final class SignalSender {
   }
 
   void post(RuntimePod pod, Signal signal) {
+    then(pod, () -> signals.accept(pod, signal));
+  }
+
+  /** Does not wait for the pod's backlog, because one thread reports the probes of all pods. */
+  void postProbeResult(RuntimePod pod, Signal signal) {
     loop.post(() -> signals.accept(pod, signal));
   }
 
-  /** On the loop. */
-  void then(Runnable work) {
-    loop.post(work);
+  /** On the loop. Blocks while the pod has a backlog there. */
+  void then(RuntimePod pod, Runnable work) {
+    loop.post(pod.loopShare, work);
   }
 
   /** For calls from the loop itself, which must not wait for space in its own inbox. */

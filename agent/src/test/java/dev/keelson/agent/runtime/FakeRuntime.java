@@ -170,7 +170,12 @@ final class FakeRuntime implements AutoCloseable {
     return List.copyOf(graces);
   }
 
-  /** The commands that were run in containers, once there are so many. */
+  private synchronized void addCommand(String command) {
+    commands.add(command);
+    notifyAll();
+  }
+
+  /** The commands that were run in containers and the requests for the image "unanswered", once there are so many. */
   synchronized List<String> awaitCommands(int count, Duration max) throws InterruptedException {
     long end = System.nanoTime() + max.toNanos();
     while (commands.size() < count && System.nanoTime() < end) {
@@ -353,10 +358,7 @@ final class FakeRuntime implements AutoCloseable {
     /** Knows two programs: {@code true} succeeds, and {@code hang} never answers. */
     @Override
     public void execSync(ExecSyncRequest request, StreamObserver<ExecSyncResponse> caller) {
-      synchronized (FakeRuntime.this) {
-        commands.add(String.join(" ", request.getCmdList()));
-        FakeRuntime.this.notifyAll();
-      }
+      addCommand(String.join(" ", request.getCmdList()));
       switch (request.getCmd(0)) {
         case "true" -> answer(caller, ExecSyncResponse::getDefaultInstance);
         case "hang" -> { }
@@ -408,6 +410,10 @@ final class FakeRuntime implements AutoCloseable {
 
     @Override
     public void imageStatus(ImageStatusRequest request, StreamObserver<ImageStatusResponse> caller) {
+      if (request.getImage().getImage().contains("unanswered")) {
+        addCommand("inspect");
+        return;
+      }
       answer(caller, () -> ImageStatusResponse.newBuilder()
           .setImage(Image.newBuilder().setId("sha256:1").addRepoTags(request.getImage().getImage())).build());
     }

@@ -795,4 +795,20 @@ final class PodNodeTest {
       assertEquals("", runtime.awaitEmpty(PATIENCE));
     }
   }
+
+  @Test
+  void a_pod_pulls_four_images_at_a_time_and_delays_no_other_pod() throws Exception {
+    var large = pod(1);
+    var containers = large.withObject("/spec").putArray("containers");
+    IntStream.range(0, 40).forEach(i -> containers.addObject().put("name", "c" + i).put("image", "unanswered:" + i)
+        .put("imagePullPolicy", "IfNotPresent"));
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      node.podChanged(Optional.empty(), Optional.of(large));
+      runtime.awaitCommands(4, PATIENCE);
+      node.podChanged(Optional.empty(), Optional.of(pod(2)));
+      awaitEventWith("Started container b");
+      assertEquals(4, runtime.awaitCommands(0, PATIENCE).size());
+    }
+  }
 }

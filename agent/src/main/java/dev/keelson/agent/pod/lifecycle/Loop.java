@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -55,6 +56,19 @@ public final class Loop implements AutoCloseable {
   public void post(Runnable work) {
     try {
       inbox.put(work);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Holds a permit while the task waits, so that one sender's backlog cannot delay all others. Not from the loop. */
+  public void post(Semaphore share, Runnable work) {
+    try {
+      share.acquire();
+      post(() -> {
+        share.release();
+        work.run();
+      });
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }

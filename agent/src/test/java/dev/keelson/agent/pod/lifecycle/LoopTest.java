@@ -1,5 +1,6 @@
 package dev.keelson.agent.pod.lifecycle;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class LoopTest {
@@ -48,5 +50,26 @@ final class LoopTest {
     loop.begin(() -> { });
     running.await();
     assertTrue(Thread.startVirtualThread(loop::close).join(PATIENCE));
+  }
+
+  @Test
+  void a_task_waits_only_for_the_share_of_a_busy_sender() throws Exception {
+    var share = new Semaphore(3);
+    var done = new AtomicInteger();
+    var sender = Thread.startVirtualThread(() -> {
+      for (int i = 0; i < 1_000; i++) {
+        loop.post(share, done::incrementAndGet);
+      }
+    });
+    while (sender.isAlive() && !share.hasQueuedThreads()) {
+      Thread.onSpinWait();
+    }
+    var doneBefore = new FutureTask<>(done::get);
+    loop.post(doneBefore);
+    loop.begin(() -> { });
+    try (loop) {
+      assertEquals(3, doneBefore.get(1, TimeUnit.MINUTES).intValue());
+      assertTrue(sender.join(PATIENCE));
+    }
   }
 }
