@@ -163,7 +163,7 @@ final class NodeAgent {
     NodeBaseline.podsMount().create(settings.data().resolve("pods"));
     var socket = socket(cgroups);
     var cri = parts.add(Cri.open(socket));
-    var runtime = RuntimeStart.await(cri, socket, settings.runtime().isEmpty(), SystemTime.CLOCK);
+    var runtime = RuntimeStart.await(cri, socket, containerdData(), SystemTime.CLOCK);
     var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
         .recorder(new EventSource("kubelet", settings.name()));
     var archives = importArchives(cri, runtime.getRuntimeName(), socket, events);
@@ -215,6 +215,10 @@ final class NodeAgent {
       heartbeats.reportNow();
     }, parts, metrics);
     startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment);
+  }
+
+  private Optional<Path> containerdData() {
+    return settings.runtime().isEmpty() ? Optional.of(settings.data()) : Optional.empty();
   }
 
   private Optional<ObjectNode> ownNode(Informer nodes) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,16 +29,16 @@ public final class RuntimeStart {
   /**
    * Returns when the runtime responds.
    *
-   * @param own whether it is the agent's own containerd
+   * @param data the data directory, if the runtime is the agent's own containerd
    * @throws IOException if it runs but does not serve CRI, which waiting does not change
    */
-  public static VersionResponse await(Cri cri, Path socket, boolean own, InstantSource clock)
+  public static VersionResponse await(Cri cri, Path socket, Optional<Path> data, InstantSource clock)
       throws IOException, InterruptedException {
-    return await(cri, socket, own, clock, LOG::error);
+    return await(cri, socket, data, clock, LOG::error);
   }
 
-  static VersionResponse await(Cri cri, Path socket, boolean own, InstantSource clock, Consumer<String> errors)
-      throws IOException, InterruptedException {
+  static VersionResponse await(Cri cri, Path socket, Optional<Path> data, InstantSource clock,
+      Consumer<String> errors) throws IOException, InterruptedException {
     var start = clock.instant();
     var nextReport = FIRST_REPORT;
     while (true) {
@@ -46,24 +47,30 @@ public final class RuntimeStart {
       } catch (CriFailure failure) {
         if (failure.isUnimplemented()) {
           throw new IOException("the container runtime at " + socket + " does not serve CRI v1 (" + failure.text()
-              + "): " + remedy(own), failure);
+              + "): " + remedy(data), failure);
         }
         var waited = Duration.between(start, clock.instant());
         if (waited.compareTo(nextReport) >= 0) {
           nextReport = waited.plus(REPORT_PERIOD);
           errors.accept("Failed to reach the container runtime at %s for %d s; will keep trying: %s; %s".formatted(
               socket, waited.toSeconds(), failure.text(),
-              own ? "see containerd.log in the data directory" : "start the runtime, or correct --runtime-endpoint"));
+              data.map(RuntimeStart::logAdvice).orElse("start the runtime, or correct --runtime-endpoint")));
         }
         Thread.sleep(waited.compareTo(FIRST_REPORT) < 0 ? FIRST_PAUSE : LATER_PAUSE);
       }
     }
   }
 
-  private static String remedy(boolean own) {
-    return own ? "install containerd 1.6 or later, or look for \"failed to load plugin\" in containerd.log in the data"
-        + " directory"
+  private static String remedy(Optional<Path> data) {
+    return data.isPresent()
+        ? "install containerd 1.6 or later; for \"failed to load plugin\", " + logAdvice(data.get())
         : "remove \"cri\" from disabled_plugins in /etc/containerd/config.toml and run \"systemctl restart"
         + " containerd\", or remove --runtime-endpoint so that the agent runs its own containerd";
+  }
+
+  /** The directory's databases describe its other files, so removing one of them alone is no remedy. */
+  private static String logAdvice(Path data) {
+    return "see " + data.resolve("containerd.log") + "; only if it shows a damaged file or database, rename "
+        + data.resolve("containerd") + " and reboot (volumes stay, images are pulled again)";
   }
 }

@@ -55,8 +55,16 @@ final class RuntimeStartTest {
   void a_runtime_without_cri_ends_the_wait() throws IOException {
     var cri = connect(new RuntimeServiceImplBase() {});
     var failure = assertThrows(IOException.class,
-        () -> RuntimeStart.await(cri, Path.of("/c.sock"), false, InstantSource.system())).toString();
+        () -> RuntimeStart.await(cri, Path.of("/c.sock"), Optional.empty(), InstantSource.system())).toString();
     assertTrue(failure.contains("/c.sock does not serve CRI v1") && failure.contains("disabled_plugins"), failure);
+  }
+
+  @Test
+  void an_own_containerd_that_cannot_load_its_files_has_a_remedy() throws IOException {
+    var cri = connect(new RuntimeServiceImplBase() {});
+    var failure = assertThrows(IOException.class, () ->
+        RuntimeStart.await(cri, Path.of("/c.sock"), Optional.of(Path.of("/d")), InstantSource.system())).toString();
+    assertTrue(failure.contains("see /d/containerd.log") && failure.contains("rename /d/containerd and"), failure);
   }
 
   @Test
@@ -76,8 +84,8 @@ final class RuntimeStartTest {
       }
     });
     var errors = new ArrayList<String>();
-    assertEquals("fake", RuntimeStart.await(
-        cri, Path.of("/c.sock"), false, () -> Instant.ofEpochSecond(seconds.get()), errors::add).getRuntimeName());
+    assertEquals("fake", RuntimeStart.await(cri, Path.of("/c.sock"), Optional.empty(),
+        () -> Instant.ofEpochSecond(seconds.get()), errors::add).getRuntimeName());
     assertEquals(List.of("Failed to reach the container runtime at /c.sock for 86400 s; will keep trying: starting;"
         + " start the runtime, or correct --runtime-endpoint"), errors);
   }
