@@ -40,6 +40,7 @@ public final class Joining {
 
   private final Membership membership;
   private final InstantSource clock;
+  private final Duration retry;
 
   /** What a server makes of the node's credentials. A failed TLS handshake counts as a rejection. */
   private enum Verdict { ACCEPTED, REJECTED, SILENT }
@@ -47,6 +48,11 @@ public final class Joining {
   private record Response(String server, Verdict verdict) {}
 
   public Joining(Membership membership, InstantSource clock) {
+    this(membership, clock, RETRY);
+  }
+
+  Joining(Membership membership, InstantSource clock, Duration retry) {
+    this.retry = retry;
     this.membership = membership;
     this.clock = clock;
   }
@@ -96,7 +102,7 @@ public final class Joining {
               + failed.getMessage() + "): check that server, and start the agent again", failed);
         }
         LOG.info("Failed to request this node's certificate; will retry: {}", failed.getMessage());
-        Thread.sleep(RETRY);
+        Thread.sleep(retry);
       }
     }
   }
@@ -135,6 +141,10 @@ public final class Joining {
     try {
       cluster = ClusterDiscovery.verify(new JoinTicket(ticket.token(), refusing), clock, Duration.ZERO);
     } catch (UserError unusable) {
+      if (ClusterDiscovery.isUndecided(unusable)) { // a busy server may have closed the first handshake too
+        LOG.info("Keeping this node's credentials; could not check the token in --join: {}", unusable.getMessage());
+        return false;
+      }
       // The machine that the node once joined may serve another cluster by now, while its own cluster lives on.
       LOG.warn("Keeping this node's cluster and credentials; {} accepts neither them nor the token in --join: {}",
           String.join(", ", refusing), unusable.getMessage());

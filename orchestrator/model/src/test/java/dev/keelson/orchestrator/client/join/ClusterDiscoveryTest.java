@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.pki.Certificates;
@@ -27,6 +28,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ final class ClusterDiscoveryTest {
   private final String url = "https://127.0.0.1:" + server.getAddress().getPort();
   private volatile int versionStatus = 200;
   private volatile int infoStatus = 200;
+  private final AtomicInteger requestsUntilTlsFails = new AtomicInteger(Integer.MAX_VALUE);
 
   ClusterDiscoveryTest() throws IOException {}
 
@@ -59,8 +62,18 @@ final class ClusterDiscoveryTest {
         + "}}]";
     var info = new ObjectMapper().writeValueAsBytes(Map.of("data", Map.of(
         "kubeconfig", kubeconfig, "jws-kubeconfig-abcdef", DetachedSignature.of(kubeconfig, "abcdef", SECRET))));
-    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    server.setHttpsConfigurator(new HttpsConfigurator(tls) {
+      @Override
+      public void configure(HttpsParameters parameters) {
+        var chosen = tls.getDefaultSSLParameters();
+        if (requestsUntilTlsFails.get() == 0) {
+          chosen.setCipherSuites(new String[] {"TLS_DHE_DSS_WITH_AES_128_GCM_SHA256"}); // needs another type of key
+        }
+        parameters.setSSLParameters(chosen);
+      }
+    });
     server.createContext("/", exchange -> {
+      requestsUntilTlsFails.decrementAndGet();
       credentials.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
       exchange.sendResponseHeaders(
           exchange.getRequestURI().getPath().equals("/version") ? versionStatus : infoStatus, 0);
@@ -117,5 +130,12 @@ final class ClusterDiscoveryTest {
     assertTrue(ClusterDiscovery.isUndecided(assertRefused("any join token yet", TOKEN + "@" + url, Duration.ZERO)));
     infoStatus = 503;
     assertTrue(ClusterDiscovery.isUndecided(assertRefused("HTTP status 503", TOKEN + "@" + url, Duration.ZERO)));
+  }
+
+  @Test
+  void an_aborted_handshake_is_not_blamed_on_the_certificate() throws Exception {
+    requestsUntilTlsFails.set(1);
+    serve("127.0.0.1");
+    assertTrue(ClusterDiscovery.isUndecided(assertRefused("no server answers", TOKEN + "@" + url, Duration.ZERO)));
   }
 }
