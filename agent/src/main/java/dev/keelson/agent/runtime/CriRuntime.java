@@ -89,7 +89,9 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     }
     var sandbox = before.sandbox(uid)
         .<SandboxState>map(found -> new Present(found.getId(), before.running(found.getId()))).orElseGet(Absent::new);
-    return Optional.of(new RuntimePod(object, run, tasks, sandbox, before.attempts(uid)));
+    var pod = new RuntimePod(object, run, tasks, sandbox, before.attempts(uid));
+    pod.volumeImages.addAll(ImageWork.mountedImages(uid, before.containerById().values()));
+    return Optional.of(pod);
   }
 
   @Override
@@ -182,7 +184,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     threads.start(() -> {
       pod.pulls.acquire();
       try {
-        images.fetch(object, container, signal -> signalSender.post(pod, signal),
+        images.fetch(object, container, pod.volumeImages, signal -> signalSender.post(pod, signal),
             (reason, message) -> signalSender.then(pod,
                 () -> signalSender.record(pod, new Action.RecordEvent(false, reason, message, ""))));
       } catch (RuntimeException | StackOverflowError broken) {

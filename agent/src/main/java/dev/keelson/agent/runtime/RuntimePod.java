@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /** A pod in the container runtime: its sandbox and its containers. Owned by the loop. */
@@ -25,6 +27,8 @@ final class RuntimePod extends TrackedPod {
   final Semaphore pulls = new Semaphore(4, true);
   /** Limits the pod's results that wait for the loop, where each takes time in proportion to the pod's size. */
   final Semaphore loopShare = new Semaphore(16, true);
+  /** The ids of the images that the pod may mount without another check of its credentials. Any thread. */
+  final Set<String> volumeImages = ConcurrentHashMap.newKeySet();
 
   /** Measures the pod's first start; empty once it runs, and for a pod that an earlier agent started. */
   Optional<Timer.Span> firstStart = Optional.empty();

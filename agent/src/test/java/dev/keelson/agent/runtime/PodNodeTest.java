@@ -811,4 +811,22 @@ final class PodNodeTest {
       assertEquals(4, runtime.awaitCommands(0, PATIENCE).size());
     }
   }
+
+  @Test
+  void a_restart_needs_no_credentials_for_the_image_that_a_volume_had() throws Exception {
+    var pod = pod(1);
+    pod.withObject("/spec").put("restartPolicy", "Always");
+    pod.withArray("/spec/containers").remove(1);
+    pod.withArray("/spec/volumes").add(FakeApi.json("{'name': 'v', 'image': {'reference': 'data'}}"));
+    pod.withArray("/spec/containers/0/volumeMounts").add(FakeApi.json("{'name': 'v', 'mountPath': '/v'}"));
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      awaitEventWith("Started container a");
+      // The marker of a pull with credentials closes the image to all pods.
+      Files.writeString(Files.createDirectories(settings().pullRecords().resolve("pulling")).resolve("m"), "data\n");
+      runtime.endOne();
+      awaitEventWith("Started container a");
+    }
+  }
 }

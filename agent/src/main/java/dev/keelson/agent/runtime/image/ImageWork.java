@@ -10,12 +10,13 @@ import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.Container;
 import dev.keelson.agent.runtime.cri.proto.Image;
-import dev.keelson.orchestrator.object.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -52,16 +53,18 @@ public final class ImageWork {
   /**
    * Makes all of them available, and signals the result.
    *
+   * @param volumeImages the ids of the images that the pod was allowed to mount; new ones are added. Not their tags,
+   *     which the pull of another pod may move to a private image.
    * @param events gets the reason and message of the pod's events about the images of volumes
    */
-  public void fetch(ObjectNode pod, ContainerSpec container, Consumer<Signal> signals,
+  public void fetch(ObjectNode pod, ContainerSpec container, Set<String> volumeImages, Consumer<Signal> signals,
       BiConsumer<String, String> events) throws InterruptedException {
     var ranFrom = imageOfLastRun(pod, container);
     for (var source : volumes(pod, container)) {
       var image = source.path("reference").asText();
       try {
         var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"),
-            present -> !ranFrom.isEmpty() && wasMounted(pod, present),
+            present -> volumeImages.contains(present.getId()), allowed -> volumeImages.add(allowed.getId()),
             () -> events.accept("Pulling", "Pulling image \"" + image + "\""));
         events.accept("Pulled", Signal.Pull.describe(image, pull));
       } catch (PullFailure failed) {
@@ -71,7 +74,7 @@ public final class ImageWork {
     }
     try {
       signals.accept(new Signal.ImagePulled(container.name(), ensure(pod, container.image(), container.pullPolicy(),
-          image -> image.getId().equals(ranFrom) || image.getRepoDigestsList().contains(ranFrom),
+          image -> image.getId().equals(ranFrom) || image.getRepoDigestsList().contains(ranFrom), _ -> { },
           () -> signals.accept(new Signal.PullStarted(container.name())))));
     } catch (PullFailure failed) {
       signals.accept(failed.signal(container, Optional.empty()));
@@ -86,16 +89,8 @@ public final class ImageWork {
         .map(status -> status.path("imageID").asText("")).findFirst().orElse("");
   }
 
-  /** By its id, because the pull of another pod may have moved the volume's tag to a private image. */
-  private boolean wasMounted(ObjectNode pod, Image image) {
-    try {
-      return mountedImages(Metadata.uid(pod), cri.containers().list()).contains(image.getId());
-    } catch (CriFailure _) {
-      return false; // then the pod's credentials decide
-    }
-  }
-
-  static List<String> mountedImages(String podUid, List<Container> containers) {
+  /** The ids of the images that the pod's containers have as volumes. */
+  public static List<String> mountedImages(String podUid, Collection<Container> containers) {
     return containers.stream().filter(each -> each.getLabelsOrDefault(Labels.POD_UID, "").equals(podUid))
         .flatMap(each -> Stream.of(each.getAnnotationsOrDefault(Labels.VOLUME_IMAGES, "").split(",", -1))).toList();
   }
@@ -114,12 +109,14 @@ public final class ImageWork {
    * @param usedBefore such an image is not verified again: a restart must not depend on the registry or on a Secret
    */
   private Optional<Signal.Pull> ensure(ObjectNode pod, String image, String policy, Predicate<Image> usedBefore,
-      Runnable pulling) throws PullFailure, InterruptedException {
+      Consumer<Image> allowed, Runnable pulling) throws PullFailure, InterruptedException {
     var objection = ImageName.objection(image);
     if (objection.isPresent()) {
       throw new PullFailure("InvalidImageName", objection.get());
     }
-    if (!policy.equals("Always") && isUsable(pod, image, usedBefore)) {
+    var present = policy.equals("Always") ? Optional.<Image>empty() : usable(pod, image, usedBefore);
+    if (present.isPresent()) {
+      allowed.accept(present.get());
       return Optional.empty();
     }
     if (policy.equals("Never")) {
@@ -129,8 +126,9 @@ public final class ImageWork {
     pulling.run();
     var began = clock.instant();
     try {
-      long bytes = pulls.pull(pod, image).getSize();
-      return Optional.of(new Signal.Pull(Duration.between(began, clock.instant()), bytes));
+      var pulled = pulls.pull(pod, image);
+      allowed.accept(pulled);
+      return Optional.of(new Signal.Pull(Duration.between(began, clock.instant()), pulled.getSize()));
     } catch (CriFailure failed) {
       throw new PullFailure("ErrImagePull", failed.textWithCode());
     } catch (IOException failed) {
@@ -138,11 +136,12 @@ public final class ImageWork {
     }
   }
 
-  private boolean isUsable(ObjectNode pod, String name, Predicate<Image> usedBefore)
+  private Optional<Image> usable(ObjectNode pod, String name, Predicate<Image> usedBefore)
       throws PullFailure, InterruptedException {
     try {
       var image = cri.images().find(name);
-      return image.isPresent() && (usedBefore.test(image.get()) || pulls.mayUse(pod, name, image.get()));
+      return image.isPresent() && (usedBefore.test(image.get()) || pulls.mayUse(pod, name, image.get()))
+          ? image : Optional.empty();
     } catch (CriFailure | IOException failed) {
       throw new PullFailure("ImageInspectError", "Failed to inspect image \"" + name + "\": "
           + (failed instanceof CriFailure refused ? refused.textWithCode() : failed));
