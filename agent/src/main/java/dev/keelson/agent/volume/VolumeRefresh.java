@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 record VolumeRefresh(VolumeKinds kinds, Reporting reporting) {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRefresh.class);
 
-  /** What cannot be read now stays as it is, whatever the reason: all other pods' files wait behind it. */
+  /** What cannot be read now stays as it is, whatever the reason: the pod's other volumes wait behind it. */
   void all(PodDirectory directory, ObjectNode pod) {
     for (var volume : UsedVolumes.all(pod)) {
       try {

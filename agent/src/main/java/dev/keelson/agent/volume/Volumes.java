@@ -42,13 +42,16 @@ public final class Volumes implements AutoCloseable {
   /** The same for an ephemeral container, behind which the pod's other containers wait. */
   private static final Duration ADDED_DRIVER_WAIT = Duration.ofSeconds(10);
 
+  /** Pods take turns, because an update holds the files of a volume in the heap. */
+  private static final Duration UPDATE_TURN = Duration.ofSeconds(1);
+
   private final Path pods;
   private final Tokens tokens;
   private final VolumeKinds kinds;
   private final VolumeRefresh refresh;
   private final VolumeRemoval removal;
   private final KeyedLocks<String> busy = new KeyedLocks<>();
-  private final Updates updates = new Updates(this::update, this::updateAll);
+  private final Updates updates = new Updates(this::update, () -> updateAll(UPDATE_TURN));
   private final Reporting reporting = new Reporting();
   private final StorageOperations operations = new StorageOperations();
   private final InstantSource clock;
@@ -101,12 +104,21 @@ public final class Volumes implements AutoCloseable {
     return csi.drivers();
   }
 
-  /** The periodic round. It passes over a pod that is busy, which may last long if the pod has many files. */
-  void updateAll() {
+  /**
+   * The periodic round. It passes over a pod that is busy, which may last long if the pod has many files.
+   *
+   * @param turn how long the next pod waits for the previous one, whose update then continues in the background
+   */
+  void updateAll(Duration turn) {
     checkNode();
     for (var pod : updates.pods()) {
       if (busy.tryLock(Metadata.uid(pod))) {
-        updateAndUnlock(pod);
+        try {
+          var _ = Thread.ofVirtual().name("volume update").start(() -> updateAndUnlock(pod)).join(turn);
+        } catch (InterruptedException ending) {
+          Thread.currentThread().interrupt();
+          return;
+        }
       }
     }
     removal.retryAll();

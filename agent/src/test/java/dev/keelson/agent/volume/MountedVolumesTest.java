@@ -126,7 +126,7 @@ final class MountedVolumesTest {
     for (var word : List.of("YQ==", "Yg==")) {
       api.with(ResourceTypes.SECRETS,
           "{'metadata': {'name': 's', 'namespace': 'ns'}, 'data': {'word': '" + word + "'}}");
-      volumes.updateAll();
+      volumes.updateAll(VolumeFixture.PATIENCE);
     }
     assertEquals("open", Files.readString(part.resolve("word")));
     assertTrue(Files.isDirectory(part.resolve("memory")));

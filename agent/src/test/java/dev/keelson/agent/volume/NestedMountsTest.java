@@ -35,7 +35,7 @@ final class NestedMountsTest {
 
   private void change(String data) {
     stage.api.with(ResourceTypes.CONFIG_MAPS, "{'metadata': {'name': 'm', 'namespace': 'ns'}, 'data': " + data + "}");
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
   }
 
   private static Object inode(Path file) throws IOException {

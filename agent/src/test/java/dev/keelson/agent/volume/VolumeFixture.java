@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Map;
 /** A node with one pod, whose volume {@code v} its container has at {@code /v}. */
 final class VolumeFixture {
   static final Instant START = Instant.parse("2026-11-20T10:23:02.123456789Z");
+  static final Duration PATIENCE = Duration.ofMinutes(1);
 
   final FakeApi api = new FakeApi().with(ResourceTypes.CONFIG_MAPS,
       "{'metadata': {'name': 'm', 'namespace': 'ns'}, 'data': {'colour': 'blue', 'size': '3'}}");

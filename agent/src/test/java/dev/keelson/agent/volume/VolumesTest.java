@@ -119,7 +119,7 @@ final class VolumesTest {
     var pod = pod("{'name': 'v', 'emptyDir': {}}, {'name': 'lost', 'secret': {'secretName': 'none'}},"
         + " {'name': 'late', 'configMap': {'name': 'm'}}");
     stage.place(pod);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertFalse(Files.exists(stage.pods.resolve("u1/volumes/kubernetes.io~configmap")));
 
     var debugger = pod.withArray("/spec/ephemeralContainers").addObject().put("name", "e");
@@ -170,10 +170,10 @@ final class VolumesTest {
   @Test
   void a_node_without_a_directory_for_pods_is_not_ready() throws IOException {
     Files.delete(stage.pods);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals(1, stage.readiness.problems().size());
     Files.createDirectory(stage.pods);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals(List.of(), stage.readiness.problems());
   }
 
@@ -219,7 +219,7 @@ final class VolumesTest {
     stage.volumes.remove("u1");
     assertEquals("x", Files.readString(below.resolve("data")));
     stage.linux.relent();
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertFalse(Files.exists(stage.pods.resolve("u1")), "the removal is retried");
   }
 

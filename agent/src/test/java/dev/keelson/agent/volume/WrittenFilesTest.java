@@ -8,14 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +47,7 @@ final class WrittenFilesTest {
     stage.api.with(ResourceTypes.CONFIG_MAPS,
         "{'metadata': {'name': 'm', 'namespace': 'ns'}, 'data': {'colour': 'red'}}");
     stage.now = VolumeFixture.START.plusSeconds(60);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals("red", Files.readString(place.resolve("colour")));
     try (var names = Files.list(place)) {
       assertEquals(List.of("..2026_11_20_10_24_02.123456789", "..data", "colour"),
@@ -63,7 +67,7 @@ final class WrittenFilesTest {
     var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
     var before = Files.readSymbolicLink(stage.place(pod).resolve("..data"));
     stage.now = VolumeFixture.START.plusSeconds(60);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals(before, Files.readSymbolicLink(stage.place(pod).resolve("..data")));
   }
 
@@ -72,11 +76,11 @@ final class WrittenFilesTest {
     var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
     var place = stage.place(pod);
     stage.api.without(ResourceTypes.CONFIG_MAPS, "ns", "m");
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals(List.of("FailedMount: MountVolume.SetUp failed for volume \"v\" : configmap \"m\" not found"),
         stage.events);
     stage.api.away(true);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals("blue", Files.readString(place.resolve("colour")));
   }
 
@@ -112,7 +116,7 @@ final class WrittenFilesTest {
     var place = stage.place(items(path));
     assertEquals("3", Files.readString(place.resolve(normal)));
     var version = Files.readSymbolicLink(place.resolve("..data"));
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals(version, Files.readSymbolicLink(place.resolve("..data")));
   }
 
@@ -166,10 +170,10 @@ final class WrittenFilesTest {
         + " {'apiVersion': 'v1', 'kind': 'Pod', 'name': 'p', 'uid': 'u1'}}").toString(),
         stage.api.posted.getFirst().path("spec").toString());
     stage.now = VolumeFixture.START.plusSeconds(2880);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals("t1", Files.readString(place.resolve("token")));
     stage.now = VolumeFixture.START.plusSeconds(2890);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals("t2", Files.readString(place.resolve("token")));
   }
 
@@ -180,7 +184,7 @@ final class WrittenFilesTest {
     var pod = pod("{'name': 'v', 'projected': {'sources': [{'serviceAccountToken': {'path': 'token'}}]}}");
     var file = stage.place(pod).resolve("token");
     stage.now = VolumeFixture.START.minusSeconds(3600);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals("t2", Files.readString(file));
   }
 
@@ -218,7 +222,7 @@ final class WrittenFilesTest {
     stage.api.with(ResourceTypes.CONFIG_MAPS,
         "{'metadata': {'name': 'm', 'namespace': 'ns'}, 'data': {'colour': 'red'}}");
     stage.now = VolumeFixture.START.plusSeconds(3000);
-    stage.volumes.updateAll();
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
     assertEquals("red", Files.readString(stage.pods.resolve("u1/volumes/kubernetes.io~configmap/w/colour")));
   }
 
@@ -235,5 +239,21 @@ final class WrittenFilesTest {
     pod.withObjectProperty("metadata").putObject("labels").put("a", "z");
     stage.volumes.refresh(pod);
     assertEquals("a=\"z\"", Files.readString(place.resolve("labels")));
+  }
+
+  @Test
+  void a_slow_update_does_not_hold_up_other_pods() throws Exception {
+    for (var uid : List.of("u1", "u2")) {
+      var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
+      pod.withObject("/metadata").put("uid", uid);
+      stage.volumes.prepare(pod);
+    }
+    stage.api.without(ResourceTypes.CONFIG_MAPS, "ns", "m");
+    var both = new Phaser(2);
+    // Each update blocks in its warning until the other has got as far.
+    stage.volumes.reportTo((_, _, _, _) -> both.arriveAndAwaitAdvance(), PartHealth.IGNORED);
+    var round = Thread.startVirtualThread(() -> stage.volumes.updateAll(Duration.ofMillis(200)));
+    assertEquals(1, both.awaitAdvanceInterruptibly(0, 1, TimeUnit.MINUTES));
+    round.join();
   }
 }
