@@ -90,7 +90,9 @@ public final class ConfigOption implements IExecutionStrategy {
     boolean isGenerated = config.text().startsWith(DataGuard.GENERATED);
     var data = config.values(program).get(Keys.DATA_DIR);
     if (data != null) {
-      new DataGuard(file, program, Path.of(data.text())).beforeStart(isGenerated);
+      var ticket = config.values(program).get(Keys.JOIN);
+      new DataGuard(file, program, Path.of(data.text()))
+          .beforeStart(isGenerated, ticket != null && !ticket.text().isBlank());
     } else if (isGenerated && program == Program.SERVER) {
       throw new UserError("this machine was set up as a node only, so a server would create a second cluster: run"
           + " \"systemctl stop keelson-server\", or \"keelson join --as=server\" to make it a server");

@@ -27,9 +27,15 @@ public record DataGuard(Path config, Program program, Path data) {
     return Path.of(config + "." + program.command() + "-initialized");
   }
 
-  /** Throws a UserError if the data is gone. Machines of earlier releases get their marker here. */
-  void beforeStart(boolean isConfigGenerated) {
-    if (!hasData() && (isMarked() || (isConfigGenerated && !hasFingerprint()))) {
+  /**
+   * Throws a UserError if the data is gone. Machines of earlier releases get their marker here.
+   *
+   * @param joins whether it has a join token. Such a server creates no cluster, and discards its member to repeat an
+   *     unfinished join
+   */
+  void beforeStart(boolean isConfigGenerated, boolean joins) {
+    boolean needsData = hasFingerprint() ? isMarked() && !joins : isMarked() || isConfigGenerated;
+    if (needsData && !hasData()) {
       throw missing();
     }
     try {

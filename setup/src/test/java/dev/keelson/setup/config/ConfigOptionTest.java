@@ -127,4 +127,17 @@ final class ConfigOptionTest {
     assertEquals(1, run(DataGuard.GENERATED + "\nnode-name: n\n", Map.of(), "server"));
     assertTrue(printed.toString().contains("as a node only"), printed::toString);
   }
+
+  @Test
+  void a_server_that_has_discarded_an_unfinished_join_starts_if_its_disk_is_there() throws IOException {
+    var store = Files.createDirectories(directory.resolve("member/store"));
+    var fingerprint = Files.createFile(directory.resolve(DataGuard.FINGERPRINT));
+    var config = "server:\n  data-dir: " + directory + "\n  join: abcdef.0123456789abcdef." + "a".repeat(32)
+        + "@https://127.0.0.1:1\n";
+    assertEquals(0, run(config, Map.of(), "server"), printed::toString);
+    Files.delete(store);
+    assertEquals(0, run(config, Map.of(), "server"), printed::toString);
+    Files.delete(fingerprint);
+    assertEquals(1, run(config, Map.of(), "server"));
+  }
 }
