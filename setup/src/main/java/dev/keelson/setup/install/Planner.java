@@ -133,8 +133,10 @@ final class Planner {
   }
 
   private boolean hasValidCertificate(MachineFiles files) throws IOException {
-    return files.nodeCredentials()
-        .filter(node -> node.identity().certificate().getNotAfter().toInstant().isAfter(host.now())).isPresent();
+    var now = host.now();
+    return files.nodeCredentials().map(node -> node.identity().certificate())
+        .filter(own -> !now.isBefore(own.getNotBefore().toInstant()) && now.isBefore(own.getNotAfter().toInstant()))
+        .isPresent();
   }
 
   private static boolean isConfigured(Role role, JoinTicket ticket, MachineConfig config) {

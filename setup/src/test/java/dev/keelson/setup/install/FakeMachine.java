@@ -54,6 +54,8 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   String notReady = "the runtime is down";
   /** The time at which the server has registered its tokens. Until then, the agent exits after each start. */
   Duration tokensRegistered = Duration.ZERO;
+  /** By how much the wall clock has been set. */
+  Duration clockStep = Duration.ZERO;
   String hostName = "M2";
   List<String> addresses = List.of("10.0.0.2");
   Optional<String> defaultRoute = Optional.of("10.0.0.2");
@@ -141,7 +143,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
 
   @Override
   public Instant now() {
-    return FakeCluster.START.plus(elapsed);
+    return FakeCluster.START.plus(elapsed).plus(clockStep);
   }
 
   @Override

@@ -447,4 +447,28 @@ final class RecoveryTest {
     assertEquals("users", Files.readString(users));
     assertFalse(Files.exists(unnamed) || Files.exists(machine.layout.serverData().resolve("climbed")));
   }
+
+  @Test
+  void a_rejoin_moves_a_certificate_aside_that_is_not_valid_yet() throws Exception {
+    machine.run("join", cluster.ticket(JoinToken.forNodes(new SecureRandom())));
+    machine.clockStep = Duration.ofDays(-400);
+    assertRejoinReplacesTheKubeconfig();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500})
+  void a_rejoin_moves_a_short_kubeconfig_aside(int length) throws Exception {
+    machine.run("join", cluster.ticket(JoinToken.forNodes(new SecureRandom())));
+    var file = files().nodeKubeconfigs().getFirst();
+    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), length));
+    assertRejoinReplacesTheKubeconfig();
+  }
+
+  private void assertRejoinReplacesTheKubeconfig() throws Exception {
+    machine.run("rejoin", cluster.ticket(token));
+    assertTrue(files().nodeCredentials().isPresent());
+    try (var all = Files.walk(files().agentData().resolve("pki"))) {
+      assertEquals(2, all.filter(file -> file.endsWith("server-0.kubeconfig")).count());
+    }
+  }
 }
