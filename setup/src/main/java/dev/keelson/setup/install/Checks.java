@@ -18,6 +18,8 @@ import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ import java.util.Set;
 /** Finds the settings that would make a {@link Plan} fail. {@link MachineChecks} checks the machine itself. */
 final class Checks {
   static final String DEFAULT_SERVICE_RANGE = "10.96.0.0/12";
+  /** The release of Java 25, on which this program runs. */
+  private static final Instant EARLIEST_TIME = Instant.parse("2025-09-16T00:00:00Z");
 
   private final MachineLayout layout;
   private final Host host;
@@ -56,6 +60,11 @@ final class Checks {
       } catch (UserError problem) {
         problems.add(Check.CONFIGURATION.error(String.valueOf(problem.getMessage()), ""));
       }
+    }
+    // A machine that joins compares its clock with a server's.
+    if (plan.role() == Role.FIRST_SERVER && host.now().isBefore(EARLIEST_TIME)) {
+      problems.add(Check.CLOCK.error("this machine's clock says " + host.now().truncatedTo(ChronoUnit.SECONDS)
+          + ", so the cluster's certificates would expire when it is corrected", "timedatectl set-ntp true"));
     }
     return problems;
   }

@@ -506,4 +506,12 @@ final class InstallerTest {
         .map(line -> line.contains("Waiting to join: busy")).toList();
     assertEquals(List.of(true, false, false), reminders);
   }
+
+  @Test
+  void init_creates_no_cluster_with_a_clock_that_was_never_set() {
+    machine.sleep(Duration.ofSeconds(-machine.now().getEpochSecond()));
+    var refused = assertThrows(UserError.class, () -> machine.run("init"));
+    assertTrue(String.valueOf(refused.getMessage()).contains("clock says 1970-01-01"), refused::getMessage);
+    assertFalse(Files.exists(machine.layout.config()));
+  }
 }
