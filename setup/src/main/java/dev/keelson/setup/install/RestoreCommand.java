@@ -54,7 +54,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean replacesCluster;
 
   @Option(names = "--allow-outside-files",
-      description = "Create files that the backup's settings name outside /etc/keelson and the certificate directory.")
+      description = "Create files that the backup's settings name outside Keelson's directories.")
   private boolean allowsOutsideFiles;
 
   @Mixin

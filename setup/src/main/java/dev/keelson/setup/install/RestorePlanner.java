@@ -122,7 +122,7 @@ final class RestorePlanner implements AutoCloseable {
         keys.getOrDefault(Replacement.NAMES_FILE, isForeign ? "" : ownNames()));
     var token = JoinToken.parse(keys.getOrDefault(JoinToken.SERVER_FILE, "").strip()).or(secret::token);
     var chosen = new ConfigPlan(layout, request, own).withFlags();
-    var contents = new RestoredFiles(layout.configDirectory(), files.pki(), chosen, anywhere).select(
+    var contents = new RestoredFiles(layout, files.pki(), chosen, anywhere).select(
         backup.contents(), new ConfigPlan(layout, request, config).withFlags(),
         new RestoredCluster(staging.directory()).sharedValues(), progress);
     var plan = plan(config, token,

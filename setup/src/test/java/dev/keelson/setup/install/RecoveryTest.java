@@ -471,4 +471,12 @@ final class RecoveryTest {
       assertEquals(2, all.filter(file -> file.endsWith("server-0.kubeconfig")).count());
     }
   }
+
+  @Test
+  void a_named_file_in_the_default_data_directory_needs_no_consent() throws Exception {
+    var users = machine.layout.serverData().resolve("users.csv");
+    machine.run("restore", backup("token-auth-file: " + users + "\n", BackupSecret.ofToken(token),
+        Map.of(users.toString(), "users")), tokenFlag);
+    assertEquals("users", Files.readString(users));
+  }
 }
