@@ -27,7 +27,7 @@ interface Member {
 
 const PERIOD = 2000;
 const REMEDIES: Record<string, string> = {
-  NOSPACE: 'Writes that add data are rejected. Free space, then run etcdctl alarm disarm.',
+  NOSPACE: 'Writes that add data are rejected. Free space, then run keelson-etcdctl alarm disarm.',
   CORRUPT: 'Its data differs from that of the other members. Replace the member.',
 };
 

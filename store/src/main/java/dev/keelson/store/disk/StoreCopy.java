@@ -44,7 +44,7 @@ public final class StoreCopy implements AutoCloseable {
       files.close();
     }
     throw new IOException("the files in " + store + " change too fast to be copied: stop the member, or use"
-        + " etcdctl snapshot save");
+        + " keelson-etcdctl snapshot save");
   }
 
   private static boolean isUnchanged(Path store, Manifest before) throws IOException {

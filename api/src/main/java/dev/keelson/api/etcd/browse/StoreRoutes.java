@@ -89,7 +89,7 @@ public final class StoreRoutes {
     AuthState state = logins.state();
     if (state.enabled() && !state.users().containsKey(user)) {
       throw Status.PERMISSION_DENIED.withDescription("etcd's authentication is enabled, and it has no user \"" + user
-          + "\"; add that user with etcdctl user add, and grant it the roles that the console may use")
+          + "\"; add that user with keelson-etcdctl user add, and grant it the roles that the console may use")
           .asRuntimeException();
     }
     return Grants.of(state, user);

@@ -65,7 +65,7 @@ public final class ClusterFormat {
     }
     if (backend.store().isDowngrading()) {
       return CompletableFuture.completedFuture(Optional.of("a downgrade is enabled, which rules out data format "
-          + format + "; run 'etcdctl downgrade cancel' first"));
+          + format + "; run 'keelson-etcdctl downgrade cancel' first"));
     }
     List<Answer> answers = members().stream()
         .map(member -> CompletableFuture.supplyAsync(() -> ask(member, format), Thread::startVirtualThread)).toList()

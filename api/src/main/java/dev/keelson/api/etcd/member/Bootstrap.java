@@ -118,7 +118,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     String there = members.stream().flatMap(member -> member.peerUrls().stream()).sorted()
         .collect(Collectors.joining(","));
     return new DirectoryException("error validating peerURLs: " + why + "; the cluster's members have the peer URLs "
-        + there + ": add this member first (etcdctl member add), and list all members in --initial-cluster");
+        + there + ": add this member first (keelson-etcdctl member add), and list all members in --initial-cluster");
   }
 
   private List<String> ownListed() throws DirectoryException {

@@ -143,7 +143,7 @@ public record StoppedMember(Path dataDirectory) {
     Path real = Files.exists(file) ? file.toRealPath() : file;
     if (real.endsWith(DATABASE) && new StoppedMember(real.resolve("../../..").normalize()).isOurs()) {
       throw new IOException(file + " is only the database that this member started from, and has none of its later"
-          + " writes: use etcdctl snapshot save, or etcdutl backup or hashkv with the data directory");
+          + " writes: use keelson-etcdctl snapshot save, or keelson-etcdutl backup or hashkv with the data directory");
     }
   }
 

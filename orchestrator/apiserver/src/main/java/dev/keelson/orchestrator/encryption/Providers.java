@@ -99,7 +99,7 @@ record Providers(
         .anyMatch(provider -> requireNonNull(provider).prefix().strip(stored).isPresent());
     return isNamed
         ? start + ", but the one in " + config.source() + " does not decrypt it: restore the original key from another"
-            + " server or a backup, or, if the value is damaged, delete it with etcdctl"
+            + " server or a backup, or, if the value is damaged, delete it with keelson-etcdctl"
         : start + ", which " + config.source() + " does not list for " + resource + ": add it from another server or a"
             + " backup";
   }

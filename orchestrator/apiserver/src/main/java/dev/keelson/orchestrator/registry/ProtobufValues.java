@@ -48,7 +48,7 @@ public final class ProtobufValues implements ValueTransformer {
     } catch (Refusal unreadable) {
       // Without the codec's message, which may quote the value.
       throw Refusals.internal("the protobuf value of " + stored.key() + " is not a " + target.kind() + " of "
-          + target.apiVersion() + ": write it again with a current kube-apiserver, or delete it with etcdctl");
+          + target.apiVersion() + ": write it again with a current kube-apiserver, or delete it with keelson-etcdctl");
     }
   }
 

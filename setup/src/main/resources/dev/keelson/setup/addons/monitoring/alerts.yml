@@ -31,7 +31,7 @@ groups:
       - alert: StoreAlarm
         expr: etcd_debugging_server_alarms{job="etcd"} > 0
         labels: {severity: critical}
-        annotations: {summary: "The store has the alarm {{ $labels.alarm_type }}, and refuses writes. See etcdctl alarm list."}
+        annotations: {summary: "The store has the alarm {{ $labels.alarm_type }}, and refuses writes. See keelson-etcdctl alarm list."}
       - alert: BackupFailing
         expr: keelson_backup_failing{job="apiserver"} == 1
         for: 5m

@@ -64,7 +64,8 @@ public final class V2Guard {
   public void warnIfOnlyV3IsProtected() {
     if (isOpen() && v3.areAsked()) {
       LOG.warn("authentication is enabled for the v3 API but not for the v2 API: clients without a user can read and"
-          + " write /v2/keys; enable v2 users (ETCDCTL_API=2 etcdctl -u root user add root, then auth enable), or start"
+          + " write /v2/keys; enable v2 users (ETCDCTL_API=2 keelson-etcdctl -u root user add root,"
+          + " then auth enable), or start"
           + " with --enable-v2=false");
     }
   }
