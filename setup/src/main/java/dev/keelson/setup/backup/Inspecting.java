@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
 import dev.keelson.orchestrator.program.backup.file.Manifest;
 import dev.keelson.orchestrator.program.backup.s3.S3Url;
+import dev.keelson.setup.status.SystemTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,12 +60,19 @@ record Inspecting(ServerOptions.Server server, Consumer<String> out) {
       return;
     }
     for (var target : targets()) {
-      var backups = backups(target);
-      if (backups.isEmpty()) {
-        throw new UserError("there is no backup in " + target.location("") + ": run \"keelson backup save\"");
-      }
-      verify(target.open(backups.getLast().file().name()), given);
+      verify(target.open(newest(target, SystemTime.CLOCK.instant())), given);
     }
+  }
+
+  /** A backup that was taken while the clock was ahead counts only if there is no other. */
+  static String newest(BackupTarget target, Instant now) throws IOException {
+    var backups = backups(target);
+    if (backups.isEmpty()) {
+      throw new UserError("there is no backup in " + target.location("") + ": run \"keelson backup save\"");
+    }
+    return backups.reversed().stream()
+        .filter(found -> found.manifest().filter(manifest -> !manifest.taken().isAfter(now)).isPresent())
+        .findFirst().orElse(backups.getLast()).file().name();
   }
 
   private void verify(BackupFile opened, Optional<BackupSecret> given) throws IOException {
