@@ -126,7 +126,7 @@ public final class LogFiles {
 
   /** The same, and passes each readable entry to {@code entries}. */
   public Contents recover(LogPosition durable, Consumer<LogEntryProto> entries) throws IOException {
-    requireTerm();
+    requireWholeVote();
     Set<Long> origins = new HashSet<>();
     AtomicInteger entryBytesMax = new AtomicInteger();
     List<SegmentFile> segments = SegmentFile.in(directory);
@@ -162,9 +162,13 @@ public final class LogFiles {
   }
 
   /** The vote cannot be derived: a member that forgets it could vote twice in a term. */
-  private void requireTerm() throws IOException {
+  private void requireWholeVote() throws IOException {
     Path file = directory.resolve(VOTE);
-    if (exists() && !Files.readString(file, StandardCharsets.ISO_8859_1).matches("(?s).*term=-?\\d.*")) {
+    if (!exists()) {
+      return;
+    }
+    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+    if (!text.contains("term=") || !text.contains("votedFor=") || !text.endsWith("\n")) {
       throw new IOException("the file " + file + " is empty or cut short: restore it" + REMEDY);
     }
   }

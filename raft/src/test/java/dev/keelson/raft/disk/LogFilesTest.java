@@ -61,7 +61,7 @@ final class LogFilesTest {
     Path log = Files.createDirectories(directory.resolve("log/ratis/group/current"));
     Files.write(log.resolve("log_0-4"), segment(0, 5));
     Files.write(log.resolve("log_inprogress_5"), segment(5, 2));
-    Files.writeString(log.resolve("raft-meta"), "term=1");
+    LogFiles.writeVote(log.resolve("raft-meta"), 1, "");
     List<Path> forced = new ArrayList<>();
     new LogFiles(log, forced::add).recover(at(-1));
     List<Path> names = List.of(
@@ -292,5 +292,14 @@ final class LogFilesTest {
       }
     }
     return true;
+  }
+
+  @Test
+  void a_vote_file_that_is_cut_anywhere_is_refused() throws Exception {
+    String whole = "term=12\nvotedFor=ab\n";
+    for (int length = 1; length < whole.length(); length++) {
+      Files.writeString(directory.resolve(LogFiles.VOTE), whole.substring(0, length));
+      assertTrue(refused(-1).contains("cut short"));
+    }
   }
 }
