@@ -124,7 +124,8 @@ final class ApiProgram {
     var _ = close();
   }
 
-  private ClusterKeys keys() throws IOException {
+  /** Reads the keys, and writes the certificates and kubeconfigs that are due. */
+  ClusterKeys keys() throws IOException {
     var issuer = new Issuer(SystemTime.CLOCK, new SecureRandom());
     var directory = new PkiDirectory(certDir, issuer, SystemTime.CLOCK);
     if (flags.tlsCertFile == null) {
