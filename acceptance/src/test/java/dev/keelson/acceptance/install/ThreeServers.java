@@ -145,14 +145,41 @@ final class ThreeServers {
 
   /** Backups outlive a reset; everything else is as after the installation. */
   private void resetAll() {
+    listDataFiles(site.machine(2));
     for (int number : MACHINES.reversed()) {
       manual.play("Reset a machine", site.machine(number));
       site.machine(number).succeeds("rm -rf /var/lib/keelson-backups");
       cluster.assertAsInstalled(number);
     }
+    resetOtherDirectories(site.machine(2));
     site.machine(1).succeeds("rm /etc/default/keelson-server");
     manual.play("Uninstall", site.machine(1));
     assertEquals("", site.machine(1).succeeds("find /etc /usr /var -name '*keelson*' -not -name keelson-aot.service"));
     MACHINES.forEach(site::cutPower);
+  }
+
+  /** Without baseline.json, with which a reset would take the machine for a node again. */
+  private void listDataFiles(Shell server) {
+    site.share("data-files", server.succeeds("""
+        cd /var/lib
+        find keelson keelson-agent -maxdepth 1 -not -name baseline.json -not -name lost+found -printf '%y %p\\n'
+        find keelson/pki -printf '%y %p\\n'"""));
+  }
+
+  /** The default directories are deleted whole. In others, a reset has to know each name that a real server has. */
+  private static void resetOtherDirectories(Shell machine) {
+    assertEquals("", machine.succeeds("""
+        mkdir -p /srv/other /etc/keelson; cd /srv/other
+        while read -r type name; do
+          if [ "$type" = d ]; then mkdir -p "$name"; else touch "$name"; fi
+        done </mnt/data-files
+        cat >/etc/keelson/config.yaml <<END
+        server:
+          data-dir: /srv/other/keelson
+        agent:
+          data-dir: /srv/other/keelson-agent
+        END
+        keelson reset --yes >&2
+        find . -mindepth 1"""));
   }
 }
