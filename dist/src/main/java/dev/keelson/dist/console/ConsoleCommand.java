@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.dist.addons.ClusterOptions;
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
@@ -17,7 +18,6 @@ import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     var server = URI.create(config.server()).toURL();
     var host = server.getHost().replaceAll("[\\[\\]]", "");
     int port = server.getPort() < 0 ? server.getDefaultPort() : server.getPort();
-    try (var plain = Sockets.connect(InetAddress.getByName(host), port, Servers.PATIENT);
+    try (var plain = GoDialer.connect(host, port, Servers.PATIENT);
         var socket = Sockets.secure(config.tls(), plain, host, true, Servers.PATIENT)) {
       return HexFormat.of().formatHex(VerifiedCache.sha256(socket.getSession().getPeerCertificates()[0].getEncoded()));
     } catch (CertificateEncodingException broken) {

@@ -2,7 +2,7 @@ package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.serving.http.client.Sockets;
+import dev.keelson.gotext.GoDialer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class DepartedServers implements AutoCloseable {
 
   /** Whether its kernel responds, which does not depend on the load. */
   private static boolean isUp(Endpoint server) {
-    try (var _ = Sockets.connectToAny(server.address(), server.port(), PROBE_MAX)) {
+    try (var _ = GoDialer.connect(server.address(), server.port(), PROBE_MAX)) {
       return true;
     } catch (IOException failed) {
       return failed instanceof ConnectException;

@@ -1,11 +1,11 @@
 package dev.keelson.agent.server.stream;
 
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
 import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.ResponseHead;
-import dev.keelson.serving.http.client.Sockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,7 +38,7 @@ final class RuntimeConnection implements AutoCloseable {
     }
     try {
       return new RuntimeConnection(
-          url, Sockets.connect(InetAddress.getByName(url.getHost()), url.getPort(), CONNECT_MAX));
+          url, GoDialer.connect(InetAddress.getByName(url.getHost()), url.getPort(), CONNECT_MAX));
     } catch (IOException refused) {
       throw new IOException("failed to connect to the container runtime's streaming server at " + url.getAuthority()
           + ": " + refused.getMessage(), refused);

@@ -2,9 +2,8 @@ package dev.keelson.api.etcd.proxy;
 
 import dev.keelson.api.etcd.tls.PemFiles;
 import dev.keelson.discovery.Discovery.Place;
+import dev.keelson.gotext.GoDialer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -39,8 +38,7 @@ record CertificateCheck(String domain, String authorities) {
       LOG.warn("ignoring discovered endpoint {}: it does not use TLS", place.url());
       return false;
     }
-    try (var plain = new Socket()) {
-      plain.connect(new InetSocketAddress(place.host(), place.port()), (int) ANSWER_MAX.toMillis());
+    try (var plain = GoDialer.connect(place.host(), place.port(), ANSWER_MAX)) {
       plain.setSoTimeout((int) ANSWER_MAX.toMillis());
       try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, domain, place.port(), true)) {
         var parameters = socket.getSSLParameters();

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.proxy;
 
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.store.loop.Time;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,15 +55,11 @@ final class Members {
   /** Connects to the first one that accepts; empty if none does. Blocks. */
   Optional<Socket> connect() {
     for (Place place : roundRobin()) {
-      var socket = new Socket();
       try {
-        socket.setTcpNoDelay(true);
-        socket.connect(new InetSocketAddress(place.host, place.port), (int) ANSWER_MAX.toMillis());
-        return Optional.of(socket);
+        return Optional.of(GoDialer.connect(place.host, place.port, ANSWER_MAX));
       } catch (IOException refused) {
         LOG.warn("failed to connect to endpoint {}: {}", place, refused.getMessage());
         rest(place);
-        close(socket);
       }
     }
     return Optional.empty();

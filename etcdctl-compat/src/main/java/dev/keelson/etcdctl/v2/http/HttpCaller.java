@@ -3,14 +3,15 @@ package dev.keelson.etcdctl.v2.http;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.tls.TlsFiles;
 import dev.keelson.etcdctl.unix.UnixSocket;
+import dev.keelson.gotext.GoDialer;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -95,15 +96,7 @@ public final class HttpCaller {
     if (endpoint.isSocketFile()) {
       return UnixSocket.connect(Path.of(endpoint.authority()));
     }
-    var socket = new Socket();
-    try {
-      socket.setTcpNoDelay(true);
-      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), millis(head));
-      return socket;
-    } catch (IOException refused) {
-      close(socket);
-      throw refused;
-    }
+    return GoDialer.connect(endpoint.host(), endpoint.port(), Duration.ofMillis(millis(head)));
   }
 
   private static void close(@Nullable Socket socket) {

@@ -3,8 +3,8 @@ package dev.keelson.etcdctl.v3.client;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.unix.UnixSocket;
+import dev.keelson.gotext.GoDialer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 
@@ -40,15 +40,7 @@ final class Dialer {
     if (endpoint.host().chars().anyMatch(Character::isLetter)) {
       NameCache.disable(); // not for addresses: it reads a file, and most commands are short
     }
-    var socket = new Socket();
-    try {
-      socket.setTcpNoDelay(true);
-      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), millis);
-      return socket;
-    } catch (IOException failed) {
-      socket.close();
-      throw failed;
-    }
+    return GoDialer.connect(endpoint.host(), endpoint.port(), Duration.ofMillis(millis));
   }
 
   boolean isSecure(Endpoint endpoint) {

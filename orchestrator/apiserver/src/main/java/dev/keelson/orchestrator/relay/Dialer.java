@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.relay.Backend.Role;
@@ -107,7 +108,7 @@ public final class Dialer implements Connector {
       if (!addressPolicy.covers(backend.role(), address, backend.port())) {
         throw Refusals.badRequest("address not allowed");
       }
-      var plain = Sockets.connect(address, backend.port(), limit);
+      var plain = GoDialer.connect(address, backend.port(), limit);
       if (!backend.secure()) {
         return new BackendConnection(backend, plain);
       }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.status.Refusals;
@@ -66,7 +67,7 @@ public final class ServerDialer implements Connector {
       if (!addressPolicy.covers(backend.role(), address, backend.port())) {
         throw Refusals.unavailable("address not allowed");
       }
-      var plain = Sockets.connect(address, backend.port(), limit);
+      var plain = GoDialer.connect(address, backend.port(), limit);
       var socket = Sockets.secure(tls, plain, name.orElse(backend.host()), name.isPresent(), limit);
       return new BackendConnection(backend, socket);
     } catch (IOException refused) {

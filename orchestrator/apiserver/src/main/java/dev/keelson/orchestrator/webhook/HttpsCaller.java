@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
@@ -118,7 +119,7 @@ public final class HttpsCaller implements Caller {
 
   static Socket connect(String host, int port, Duration limit) throws DialException {
     try {
-      return Sockets.connectToAny(host, port, limit);
+      return GoDialer.connect(host, port, limit);
     } catch (IOException failure) {
       throw new DialException(host, port, failure);
     }

@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod.probe.wire;
 
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.serving.http.client.DialException;
-import dev.keelson.serving.http.client.Sockets;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -13,7 +13,7 @@ public final class Dial {
   /** Connects; fails with a message like {@code dial tcp 10.0.0.7:80: connect: connection refused}. */
   public static Socket to(String host, int port, Deadline deadline) throws DialException {
     try {
-      return Sockets.connectToAny(host, port, Duration.ofMillis(deadline.millis()));
+      return GoDialer.connect(host, port, Duration.ofMillis(deadline.millis()));
     } catch (IOException failure) {
       throw new DialException(host, port, failure);
     }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program.backup.s3;
 
 import com.github.davidmoten.aws.lw.client.HttpClient;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import dev.keelson.gotext.GoDialer;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
@@ -56,7 +57,7 @@ final class S3Transport implements HttpClient {
   public ResponseInputStream request(URL url, String method, Map<String, String> headers, byte @Nullable [] body,
       int connectMillis, int readMillis) throws IOException {
     var host = url.getHost().replaceAll("[\\[\\]]", "");
-    var plain = Sockets.connectToAny(host, url.getPort() < 0 ? url.getDefaultPort() : url.getPort(), CONNECT_MAX);
+    var plain = GoDialer.connect(host, url.getPort() < 0 ? url.getDefaultPort() : url.getPort(), CONNECT_MAX);
     var deadline = new CompletableFuture<Void>().orTimeout(REQUEST_MAX.toSeconds(), TimeUnit.SECONDS);
     var _ = deadline.whenComplete((_, _) -> close(plain));
     try {

@@ -1,4 +1,4 @@
-package dev.keelson.serving.http.client;
+package dev.keelson.gotext;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class SocketsTest {
+final class GoDialerTest {
   @Test
   void a_host_is_reached_if_any_of_its_addresses_is() throws IOException {
     var dead = InetAddress.ofLiteral("127.0.0.2");
@@ -19,10 +19,10 @@ final class SocketsTest {
     try (var server = new ServerSocket(0, 5, live)) {
       int port = server.getLocalPort();
       for (var timeout : List.of(Duration.ZERO, Duration.ofMinutes(1))) {
-        try (var socket = Sockets.connectToAny(List.of(dead, dead, live), port, timeout)) {
+        try (var socket = GoDialer.connect(List.of(dead, dead, live), port, timeout)) {
           assertEquals(live, socket.getInetAddress());
         }
-        assertThrows(ConnectException.class, () -> Sockets.connectToAny(List.of(dead, dead), port, timeout));
+        assertThrows(ConnectException.class, () -> GoDialer.connect(List.of(dead, dead), port, timeout));
       }
     }
   }
