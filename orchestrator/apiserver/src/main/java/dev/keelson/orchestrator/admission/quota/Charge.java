@@ -20,7 +20,8 @@ record Charge(Review review, Amounts usage) {
     var sum = used.plus(requested);
     var exceeded = new HashSet<>(requested.names());
     exceeded.removeIf(name -> amount(sum, name).compareTo(amount(hard, name)) <= 0);
-    if (!exceeded.isEmpty()) {
+    // A status reports what has happened already: refusing it would free nothing, and would block its controller.
+    if (!exceeded.isEmpty() && !review.subject().subresource().equals("status")) {
       throw review.forbidden("exceeded quota: %s, requested: %s, used: %s, limited: %s".formatted(name(quota),
           requested.only(exceeded).text(), used.only(exceeded).text(), hard.only(exceeded).text()));
     }

@@ -238,4 +238,12 @@ class ResourceQuotasTest {
     new ResourceQuotas(lookup, (_, _, _, _, _, _) -> true).check(claim);
     assertEquals("{" + limited + "'4'}", used("q"));
   }
+
+  @Test
+  void a_status_is_charged_beyond_the_limit() {
+    quota("q", "", "'requests.storage':'1'", "'requests.storage':'1'");
+    plugin.check(Reviews.of("v1", "persistentvolumeclaims/status")
+        .update(object("c", ""), object("c", ",'status':{'allocatedResources':{'storage':'2'}}")));
+    assertEquals("{'requests.storage':'3'}", used("q"));
+  }
 }
