@@ -85,9 +85,18 @@ public final class ResourceQuotas implements Checker {
         charges.put(Charge.name(quota), charge);
       }
     }
-    if (!review.dryRun()) {
+    charges.values().removeIf(charge -> charge.usage().isEmpty());
+    if (!review.dryRun() && !charges.isEmpty() && !isOutdated(review)) {
       charges.forEach((name, charge) -> settle(review, name, charge));
     }
+  }
+
+  /** An update of an outdated version will conflict and be repeated, and must not use up the quota for its retry. */
+  private boolean isOutdated(Review review) {
+    var subject = review.subject();
+    return review.old().flatMap(old ->
+        lookup.read(subject.resource().group(), subject.resource().plural(), subject.namespace(), subject.name())
+            .filter(stored -> !Metadata.resourceVersion(stored).equals(Metadata.resourceVersion(old)))).isPresent();
   }
 
   private static boolean concerns(Meter meter, JsonNode quota, JsonNode object) {
@@ -125,9 +134,6 @@ public final class ResourceQuotas implements Checker {
   }
 
   private void settle(Review review, String name, Charge charge) {
-    if (charge.usage().isEmpty()) {
-      return;
-    }
     try {
       lookup.change("", QUOTAS, review.subject().namespace(), name, charge::to);
     } catch (Refusal refusal) {

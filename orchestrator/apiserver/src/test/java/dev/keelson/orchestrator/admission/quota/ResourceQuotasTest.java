@@ -246,4 +246,15 @@ class ResourceQuotasTest {
         .update(object("c", ""), object("c", ",'status':{'allocatedResources':{'storage':'2'}}")));
     assertEquals("{'requests.storage':'3'}", used("q"));
   }
+
+  @Test
+  void an_attempt_on_an_outdated_version_leaves_the_quota_to_its_retry() {
+    quota("q", "'scopes':['Terminating']", "'pods':'1'", "'pods':'0'");
+    var version = pod("").replace("'name':'p'", "'name':'p','resourceVersion':'%d'");
+    var terminating = pod(",'activeDeadlineSeconds':5");
+    lookup.with("", "pods", version.formatted(2));
+    plugin.check(pods.update(version.formatted(1), terminating));
+    plugin.check(pods.update(version.formatted(2), terminating));
+    assertEquals("{'pods':'1'}", used("q"));
+  }
 }
