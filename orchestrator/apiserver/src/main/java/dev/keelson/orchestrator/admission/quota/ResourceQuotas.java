@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.quota.DeviceLookup;
 import dev.keelson.orchestrator.quota.Meter;
 import dev.keelson.orchestrator.quota.Scope;
@@ -115,13 +116,23 @@ public final class ResourceQuotas implements Checker {
       throw review.forbidden("status unknown for quota: " + Charge.name(quota) + ", resources: "
           + String.join(",", new TreeSet<>(covered)));
     }
-    var usage = meter.usage(object);
+    var usage = meter.usage(asRequested(review, object));
     var negative = usage.filter(entry -> entry.getValue().amount().signum() < 0);
     if (!negative.isEmpty()) {
       throw review.forbidden("quota usage is negative for resource(s): " + String.join(",", negative.names()));
     }
     return new Charge(review, more(review, meter, quota, usage).filter(entry ->
         entry.getValue().amount().signum() > 0));
+  }
+
+  /** A size that the node found infeasible is not counted, but that condition is about the previous resize. */
+  private static ObjectNode asRequested(Review review, ObjectNode object) {
+    if (!review.subject().is("", "pods", "resize") || !Resizing.isInfeasible(object)) {
+      return object;
+    }
+    var pod = object.deepCopy();
+    pod.withObjectProperty("status").remove("conditions");
+    return pod;
   }
 
   /** An update is charged for what it uses beyond what was charged before. */

@@ -257,4 +257,16 @@ class ResourceQuotasTest {
     plugin.check(pods.update(version.formatted(2), terminating));
     assertEquals("{'pods':'1'}", used("q"));
   }
+
+  @Test
+  void a_resize_after_an_infeasible_one_is_charged() {
+    quota("q", "", "'requests.cpu':'2'", "'requests.cpu':'1'");
+    var pod = object("p", ",'spec':{'containers':[{'name':'c','resources':{'requests':{'cpu':'%d'}}}]},'status':{"
+        + "'conditions':[{'type':'PodResizePending','reason':'Infeasible'}],"
+        + "'containerStatuses':[{'name':'c','resources':{'requests':{'cpu':'1'}}}]}");
+    var resize = Reviews.of("v1", "pods/resize");
+    assertTrue(refused(resize.update(pod.formatted(99), pod.formatted(3))).contains("requested: requests.cpu=2,"));
+    plugin.check(resize.update(pod.formatted(99), pod.formatted(2)));
+    assertEquals("{'requests.cpu':'2'}", used("q"));
+  }
 }
