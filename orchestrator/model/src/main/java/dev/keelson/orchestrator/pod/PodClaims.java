@@ -10,6 +10,12 @@ public final class PodClaims {
   /** Stands for the claim that a scheduler creates for extended resources. No entry of a pod can have this name. */
   public static final String EXTENDED = "(extended resources)";
 
+  /** Marks the claim that a scheduler creates for extended resources. */
+  public static final String EXTENDED_ANNOTATION = "resource.kubernetes.io/extended-resource-claim";
+
+  /** With the name of a DeviceClass, the extended resource that every class provides. */
+  public static final String CLASS_RESOURCE = "deviceclass.resource.kubernetes.io/";
+
   private PodClaims() {}
 
   public static boolean any(JsonNode pod) {

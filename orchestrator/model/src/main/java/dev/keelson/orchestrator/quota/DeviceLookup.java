@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodClaims;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,7 +19,7 @@ public record DeviceLookup(
   /** The owner of a claim that is marked as one for extended resources; {@code pods} finds a pod by its name. */
   public static Optional<ObjectNode> owner(JsonNode claim, Function<String, Optional<ObjectNode>> pods) {
     var owner = claim.at("/metadata/ownerReferences/0");
-    if (!claim.at("/metadata/annotations").has("resource.kubernetes.io/extended-resource-claim")
+    if (!claim.at("/metadata/annotations").has(PodClaims.EXTENDED_ANNOTATION)
         || !owner.path("kind").asText().equals("Pod")) {
       return Optional.empty();
     }

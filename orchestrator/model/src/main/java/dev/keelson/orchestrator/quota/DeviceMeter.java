@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.quota;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ final class DeviceMeter implements Meter {
   private List<String> names(String deviceClass) {
     var names = new ArrayList<String>();
     names.add(deviceClass + OF_CLASS);
-    names.add(PodMeter.REQUESTS + PodMeter.DEVICE_CLASS + deviceClass);
+    names.add(PodMeter.REQUESTS + PodClaims.CLASS_RESOURCE + deviceClass);
     lookup.deviceClass().apply(deviceClass).map(found -> found.at("/spec/extendedResourceName").asText(""))
         .filter(name -> !name.isEmpty()).ifPresent(name -> names.add(PodMeter.REQUESTS + name));
     return names;

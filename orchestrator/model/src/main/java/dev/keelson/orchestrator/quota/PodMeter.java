@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.value.Quantity;
@@ -23,8 +24,6 @@ import java.util.stream.Collectors;
 /** Counts pods, and sums up the requests and limits of their containers. */
 final class PodMeter implements Meter {
   static final String REQUESTS = "requests.";
-  /** With the name of a DeviceClass, the extended resource that every class provides. */
-  static final String DEVICE_CLASS = "deviceclass.resource.kubernetes.io/";
 
   private static final String COUNT = "count/pods";
   private static final String HUGE_PAGES = "hugepages-";
@@ -133,7 +132,7 @@ final class PodMeter implements Meter {
 
   /** Whether a name in a quota is that of an extended resource. */
   static boolean limitsExtended(String name) {
-    return name.startsWith(REQUESTS + DEVICE_CLASS) || (name.startsWith(REQUESTS) && isExtended(name));
+    return name.startsWith(REQUESTS + PodClaims.CLASS_RESOURCE) || (name.startsWith(REQUESTS) && isExtended(name));
   }
 
   /** Not one of Kubernetes itself: {@code nvidia.com/gpu}. */

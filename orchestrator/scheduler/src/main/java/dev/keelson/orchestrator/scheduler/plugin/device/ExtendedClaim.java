@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.scheduler.snapshot.ExtendedRequests.Item;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.device.ClassResources;
@@ -88,7 +89,7 @@ public record ExtendedClaim(ObjectNode object, ArrayNode mappings) {
     var prefix = podName.substring(0, Math.min(podName.length(), POD_NAME_MAX)).replaceFirst("\\.$", "");
     var metadata = claim.putObject("metadata").put("namespace", pod.id().namespace())
         .put("name", prefix + "-extended-resources-" + hash);
-    metadata.putObject("annotations").put("resource.kubernetes.io/extended-resource-claim", "true");
+    metadata.putObject("annotations").put(PodClaims.EXTENDED_ANNOTATION, "true");
     metadata.putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Pod").put("name", podName)
         .put("uid", pod.uid()).put("controller", true);
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.scheduler.snapshot.device;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodClaims;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,8 +10,6 @@ import java.util.Map;
 
 /** Finds the DeviceClasses that provide extended resources. */
 public final class ClassResources {
-  private static final String IMPLICIT = "deviceclass.resource.kubernetes.io/";
-
   /** Of classes with the same resource, the newest wins, and then the first by name. */
   private static final Comparator<ObjectNode> PRECEDENCE =
       Comparator.<ObjectNode, String>comparing(each -> Metadata.text(each, "creationTimestamp")).reversed()
@@ -22,7 +21,7 @@ public final class ClassResources {
   public static Map<String, String> among(Collection<String> resources, DeviceObjects objects) {
     var classes = new HashMap<String, String>();
     objects.classes().stream().sorted(PRECEDENCE).forEach(each -> {
-      classes.put(IMPLICIT + Metadata.name(each), Metadata.name(each));
+      classes.put(PodClaims.CLASS_RESOURCE + Metadata.name(each), Metadata.name(each));
       classes.putIfAbsent(each.path("spec").path("extendedResourceName").asText(""), Metadata.name(each));
     });
     classes.keySet().retainAll(resources);
