@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.quota.DeviceLookup;
 import dev.keelson.orchestrator.quota.Meter;
@@ -111,7 +112,8 @@ public final class ResourceQuotas implements Checker {
       throw review.forbidden("failed quota: " + Charge.name(quota) + ": " + missing);
     });
     var used = Amounts.of(quota.path("status").path("used"));
-    if (!used.names().containsAll(covered)) {
+    // During an upgrade, an older controller reports no usage for device classes. That must not block every pod.
+    if (covered.stream().anyMatch(name -> !used.names().contains(name) && !name.contains(PodClaims.CLASS_RESOURCE))) {
       // The quota controller has not counted yet what there is.
       throw review.forbidden("status unknown for quota: " + Charge.name(quota) + ", resources: "
           + String.join(",", new TreeSet<>(covered)));

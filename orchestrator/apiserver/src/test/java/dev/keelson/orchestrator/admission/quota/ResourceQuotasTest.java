@@ -269,4 +269,11 @@ class ResourceQuotasTest {
     plugin.check(resize.update(pod.formatted(99), pod.formatted(2)));
     assertEquals("{'requests.cpu':'2'}", used("q"));
   }
+
+  @Test
+  void a_device_class_that_an_older_controller_does_not_count_blocks_no_pod() {
+    quota("q", "", "'pods':'1','requests.deviceclass.resource.kubernetes.io/gpu':'1'", "'pods':'0'");
+    plugin.check(pods.create(pod("")));
+    assertEquals("{'pods':'1'}", used("q"));
+  }
 }
