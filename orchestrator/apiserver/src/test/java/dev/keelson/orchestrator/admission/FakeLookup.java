@@ -43,7 +43,7 @@ public final class FakeLookup implements Lookup {
 
   @Override
   public Optional<String> plural(String group, String kind) {
-    return Optional.of(kind.toLowerCase(Locale.ROOT) + "s");
+    return kind.equals("Unknown") ? Optional.empty() : Optional.of(kind.toLowerCase(Locale.ROOT) + "s");
   }
 
   @Override

@@ -92,10 +92,7 @@ public final class MutatingPolicies implements Mutator {
   private List<Invocation> invocations(Bound bound, Review review) {
     var parameters = new Parameters(lookup)
         .of(bound.policy().paramKind(), bound.binding().path("spec").path("paramRef"), review.subject().namespace());
-    if (parameters.isMissing()) {
-      fail(bound, review, Reason.FORBIDDEN, "failed to configure binding: no params found for policy binding with"
-          + " `Deny` parameterNotFoundAction");
-    }
+    parameters.error().ifPresent(why -> fail(bound, review, Reason.FORBIDDEN, why));
     return parameters.found().stream().map(each -> new Invocation(bound, each)).toList();
   }
 

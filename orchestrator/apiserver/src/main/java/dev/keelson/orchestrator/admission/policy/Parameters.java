@@ -13,18 +13,34 @@ record Parameters(Lookup lookup) {
    * What was found.
    *
    * @param found the policy is evaluated with each; an empty one stands for null
-   * @param isMissing whether there are none although there have to be
+   * @param error why the binding cannot be evaluated; the policy's failurePolicy decides what follows
    */
-  record Found(List<Optional<ObjectNode>> found, boolean isMissing) {}
+  record Found(List<Optional<ObjectNode>> found, Optional<String> error) {}
 
   /** @param namespace of the write; parameters are there, unless the reference names another one */
   Found of(JsonNode kind, JsonNode reference, String namespace) {
     if (!kind.isObject() || !reference.isObject()) {
-      return new Found(List.of(Optional.empty()), false);
+      return new Found(List.of(Optional.empty()), Optional.empty());
     }
-    var found = find(kind, reference, reference.path("namespace").asText(namespace));
-    boolean required = !reference.path("parameterNotFoundAction").asText().equals("Allow");
-    return new Found(found.stream().map(Optional::of).toList(), found.isEmpty() && required);
+    var group = group(kind);
+    var plural = lookup.plural(group, kind.path("kind").asText());
+    if (plural.isEmpty()) {
+      return failed("the paramKind " + kind.path("kind") + " is unknown; create its CustomResourceDefinition");
+    }
+    boolean namespaced = !lookup.isClusterScoped(group, plural.get());
+    var searched = namespaced ? reference.path("namespace").asText(namespace) : "";
+    if (namespaced && searched.isEmpty()) {
+      return failed("the parameters are namespaced and the object is not; set paramRef.namespace");
+    }
+    var found = find(group, plural.get(), reference, searched);
+    if (found.isEmpty() && !reference.path("parameterNotFoundAction").asText().equals("Allow")) {
+      return failed("no params found for policy binding with `Deny` parameterNotFoundAction");
+    }
+    return new Found(found.stream().map(Optional::of).toList(), Optional.empty());
+  }
+
+  private static Found failed(String why) {
+    return new Found(List.of(), Optional.of("failed to configure binding: " + why));
   }
 
   static String group(JsonNode kind) {
@@ -32,18 +48,13 @@ record Parameters(Lookup lookup) {
     return version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
   }
 
-  private List<ObjectNode> find(JsonNode kind, JsonNode reference, String namespace) {
-    var group = group(kind);
-    var plural = lookup.plural(group, kind.path("kind").asText());
-    if (plural.isEmpty()) {
-      return List.of();
-    }
+  private List<ObjectNode> find(String group, String plural, JsonNode reference, String namespace) {
     var name = reference.path("name").asText();
     if (!name.isEmpty()) {
-      return lookup.sure(group, plural.get(), namespace, name).stream().toList();
+      return lookup.sure(group, plural, namespace, name).stream().toList();
     }
     var selector = LabelSelector.of(reference.path("selector"));
-    return lookup.list(group, plural.get(), lookup.isClusterScoped(group, plural.get()) ? "" : namespace).stream()
+    return lookup.list(group, plural, namespace).stream()
         .filter(object -> selector.matches(object.path("metadata").path("labels"))).toList();
   }
 }

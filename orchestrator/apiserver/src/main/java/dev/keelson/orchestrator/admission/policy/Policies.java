@@ -76,10 +76,8 @@ public final class Policies implements Checker {
       circumstances.put("namespaceObject", EvaluationContext.value(lookup.find("", "namespaces", "", namespace)));
     }
     var parameters = new Parameters(lookup).of(policy.paramKind(), binding.path("spec").path("paramRef"), namespace);
-    if (parameters.isMissing()) {
-      answer(review, policy, binding, 0, "failed to configure binding: no params found for policy binding with"
-          + " `Deny` parameterNotFoundAction", "Invalid");
-    }
+    parameters.error().filter(_ -> policy.strict())
+        .ifPresent(why -> answer(review, policy, binding, 0, why, "Invalid"));
     for (var each : parameters.found()) {
       circumstances.put("params", EvaluationContext.value(each));
       var budget = new Budget(Budget.RULES);

@@ -200,4 +200,21 @@ final class PoliciesTest {
         () -> policies.check(Reviews.of(version, "mutatingwebhookconfigurations").create(object)));
     policies.check(Reviews.of(version, "validatingadmissionpolicybindings").delete(object));
   }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      ConfigMap | name: none, namespace: other, parameterNotFoundAction: Deny | no params found
+      ConfigMap | selector: {}, parameterNotFoundAction: Allow                | set paramRef.namespace
+      Unknown   | name: limits, parameterNotFoundAction: Allow                | is unknown
+      """)
+  void the_failure_policy_decides_about_unusable_parameters(String kind, String reference, String error) {
+    var policy = POLICY.replace("ConfigMap", kind).replace("configmaps", "nodes");
+    var node = Reviews.of("v1", "nodes").create("{'metadata':{'name':'a'}}");
+    policies.bind(Yaml.object(
+        "{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny], paramRef: {" + reference + "}}}"));
+    policies.put(Yaml.object(policy));
+    assertTrue(assertThrows(Refusal.class, () -> policies.check(node)).text().contains(error));
+    policies.put(Yaml.object(policy.replace("Fail", "Ignore")));
+    policies.check(node);
+  }
 }
