@@ -70,7 +70,9 @@ public record MatchScope(
       return true;
     }
     if (review.subject().resource().qualified().equals("namespaces")) {
-      return has(review.object().or(review::old), namespace);
+      // A write to a subresource can change the labels too, and must not exempt itself by that.
+      boolean stored = review.object().isEmpty() || !review.subject().subresource().isEmpty();
+      return has(stored ? review.old() : review.object(), namespace);
     }
     var name = review.subject().namespace();
     return name.isEmpty() || has(lookup.sureView("", "namespaces", "", name), namespace);

@@ -72,8 +72,8 @@ public final class Policies implements Checker {
   private void check(Review review, Policy policy, ObjectNode binding) {
     var circumstances = EvaluationContext.of(review, authorizer);
     var namespace = review.subject().namespace();
-    if (!namespace.isEmpty()) {
-      circumstances.put("namespaceObject", EvaluationContext.value(lookup.find("", "namespaces", "", namespace)));
+    if (!namespace.isEmpty() && review.subject().resource().namespaced()) {
+      circumstances.put("namespaceObject", EvaluationContext.value(lookup.sure("", "namespaces", "", namespace)));
     }
     var parameters = new Parameters(lookup).of(policy.paramKind(), binding.path("spec").path("paramRef"), namespace);
     parameters.error().filter(_ -> policy.strict())

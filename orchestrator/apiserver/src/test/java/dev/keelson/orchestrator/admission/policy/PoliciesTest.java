@@ -217,4 +217,15 @@ final class PoliciesTest {
     policies.put(Yaml.object(policy.replace("Fail", "Ignore")));
     policies.check(node);
   }
+
+  @Test
+  void the_stored_labels_of_a_namespace_select_writes_to_its_status() {
+    policies.put(saying(
+        "{metadata: {name: p}, spec: {matchConstraints: {namespaceSelector: {matchLabels: {a: b}}}}}", "false"));
+    policies.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny]}}"));
+    var labelled = "{'metadata':{'name':'n','labels':{'a':'b'}}}";
+    var bare = "{'metadata':{'name':'n'}}";
+    assertThrows(Refusal.class, () -> policies.check(Reviews.of("v1", "namespaces/status").update(labelled, bare)));
+    policies.check(Reviews.of("v1", "namespaces").update(labelled, bare));
+  }
 }
