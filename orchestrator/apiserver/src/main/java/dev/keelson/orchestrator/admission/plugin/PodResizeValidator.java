@@ -26,10 +26,16 @@ final class PodResizeValidator implements Checker {
     }
     var spec = review.object().orElseThrow().path("spec");
     var node = spec.path("nodeName").asText("");
-    if (!node.isEmpty() && !spec.equals(review.old().orElseThrow().path("spec"))) {
-      lookup.sure("", "nodes", "", node).ifPresent(found ->
-          fit(review, PodAmounts.requests(spec), Amounts.of(found.path("status").path("allocatable"))));
+    if (node.isEmpty() || spec.equals(review.old().orElseThrow().path("spec"))) {
+      return;
     }
+    var found = lookup.sure("", "nodes", "", node)
+        .orElseThrow(() -> review.forbidden("node \"" + node + "\" not found"));
+    var system = found.at("/metadata/labels").path("kubernetes.io/os").asText("linux");
+    if (!system.equals("linux")) {
+      throw refusal(review, "UnsupportedPlatform", "a resize needs Linux, but node \"" + node + "\" runs " + system);
+    }
+    fit(review, PodAmounts.requests(spec), Amounts.of(found.path("status").path("allocatable")));
   }
 
   private static void fit(Review review, Amounts requests, Amounts allocatable) {
@@ -37,11 +43,16 @@ final class PodResizeValidator implements Checker {
         .map(name -> name + ", requested: " + number(requests, name) + ", allocatable: " + number(allocatable, name))
         .toList();
     if (!excess.isEmpty()) {
-      var why = review.forbidden("node didn't have enough allocatable resources: " + String.join("; ", excess));
-      // The Vertical Pod Autoscaler recognizes the refusal by this cause.
-      throw new Refusal(why.reason(), why.text(),
-          Details.of(review.subject().name(), "", "pods").with(List.of(new Cause("NodeCapacity", "", ""))));
+      throw refusal(review, "NodeCapacity",
+          "node didn't have enough allocatable resources: " + String.join("; ", excess));
     }
+  }
+
+  /** The Vertical Pod Autoscaler recognizes the refusal by its cause. */
+  private static Refusal refusal(Review review, String cause, String message) {
+    var why = review.forbidden(message);
+    return new Refusal(why.reason(), why.text(),
+        Details.of(review.subject().name(), "", "pods").with(List.of(new Cause(cause, "", ""))));
   }
 
   private static long number(Amounts amounts, String name) {

@@ -76,4 +76,13 @@ final class AssignedPodsTest {
       assertEquals("{'topology.kubernetes.io/zone':'z'}", text(review.object().orElseThrow().at("/metadata/labels")));
     }
   }
+
+  @Test
+  void a_resize_needs_a_linux_node_that_exists() {
+    var plugin = new PodResizeValidator(lookup);
+    var resize = resizes.update(pod("w", "1", ""), pod("w", "2", ""));
+    assertEquals("node \"w\" not found", outcome(plugin, resize));
+    lookup.with("", "nodes", node("w", "v1.36.0", "").replace("'other':'x'", "'kubernetes.io/os':'windows'"));
+    assertEquals("a resize needs Linux, but node \"w\" runs windows", outcome(plugin, resize));
+  }
 }
