@@ -51,9 +51,13 @@ final class ServiceAccounts implements Mutator, Checker {
     var spec = review.object().map(pod -> pod.path("spec")).orElseThrow();
     if (begins && review.object().orElseThrow().at("/metadata/annotations").has(MIRROR)) {
       checkMirror(review, spec);
+      return;
     }
     var name = spec.path("serviceAccountName").asText("");
     if (name.isEmpty()) {
+      if (begins) {
+        throw review.forbidden("no service account specified: a mutating webhook or policy has removed it");
+      }
       return;
     }
     var account = account(review, name);

@@ -316,8 +316,9 @@ class PluginsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {
-    "'runtimeClassName':'kata'|Overhead doesn't match",
-    "'runtimeClassName':'gone'|RuntimeClass \"gone\" not found",
+    "'serviceAccountName':''|no service account specified",
+    "'serviceAccountName':'default','runtimeClassName':'kata'|Overhead doesn't match",
+    "'serviceAccountName':'default','runtimeClassName':'gone'|RuntimeClass \"gone\" not found",
     "'serviceAccountName':'gone'|serviceaccount \"gone\" not found"})
   void the_result_of_the_last_webhook_is_checked(String row) {
     var columns = row.split("\\|", 2);
