@@ -88,18 +88,8 @@ final class RuntimeClasses implements Mutator, Checker {
       }
       selector.set(desired.getKey(), desired.getValue());
     }
-    for (var toleration : scheduling.path("tolerations")) {
-      addOnce(spec, toleration);
+    if (scheduling.isObject()) {
+      TolerationMerge.into(spec, scheduling.path("tolerations"));
     }
-  }
-
-  private static void addOnce(ObjectNode spec, JsonNode toleration) {
-    var tolerations = spec.withArrayProperty("tolerations");
-    for (var had : tolerations) {
-      if (had.equals(toleration)) {
-        return;
-      }
-    }
-    tolerations.add(toleration.deepCopy());
   }
 }

@@ -422,4 +422,14 @@ class PluginsTest {
         () -> new Choice(Set.of("Priority"), Set.of("Priority")));
     assertEquals("Priority in enable-admission-plugins and disable-admission-plugins overlapped", both.getMessage());
   }
+
+  @Test
+  void a_toleration_of_a_runtime_class_replaces_those_that_it_includes() {
+    var longer = "{'operator':'Exists','effect':'NoExecute','tolerationSeconds':900}";
+    var unlimited = "{'key':'a','operator':'Exists','effect':'NoExecute'}";
+    lookup.with("node.k8s.io", "runtimeclasses",
+        "{'metadata':{'name':'kata'},'scheduling':{'tolerations':[" + longer + "," + unlimited + "]}}");
+    var spec = spec(admitted(pods.create(pod("'runtimeClassName':'kata','tolerations':[" + unlimited + "]"))));
+    assertTrue(spec.contains("'tolerations':[" + unlimited + "," + longer + "]"), spec);
+  }
 }
