@@ -42,7 +42,7 @@ final class Priority implements Mutator, Checker {
         lookup.list(GROUP, CLASSES, "").stream()
             .filter(Priority::isDefault)
             .map(Priority::name)
-            .filter(other -> !other.equals(name(priority)))
+            .filter(other -> review.operation() == Operation.CREATE || !other.equals(name(priority)))
             .findFirst()
             .ifPresent(other -> {
               throw review.forbidden("PriorityClass " + other + " is already marked as default. Only one default can"

@@ -432,4 +432,13 @@ class PluginsTest {
     var spec = spec(admitted(pods.create(pod("'runtimeClassName':'kata','tolerations':[" + unlimited + "]"))));
     assertTrue(spec.contains("'tolerations':[" + unlimited + "," + longer + "]"), spec);
   }
+
+  @Test
+  void the_default_priority_class_can_be_updated_but_not_created_again() {
+    var usual = "{'metadata':{'name':'usual'},'globalDefault':true}";
+    var classes = Reviews.of("scheduling.k8s.io/v1", "priorityclasses");
+    lookup.with("scheduling.k8s.io", "priorityclasses", usual);
+    admit(classes.update(usual, usual));
+    assertTrue(refused(classes.create(usual)).contains("already marked as default"));
+  }
 }
