@@ -51,11 +51,11 @@ final class Rules {
   private final int minorMax;
 
   /**
-   * With 1.33 or 1.34 emulated, later versions mean that release. With 1.32 they do not: Keelson's releases that
-   * reported 1.32 had all of these rules.
+   * Versions after the release mean that release. With 1.32 emulated they do not: Keelson's releases that reported
+   * 1.32 had all of these rules.
    */
   Rules(Release release) {
-    minorMax = release == Release.V1_33 || release == Release.V1_34 ? release.minor() : Standard.LATEST;
+    minorMax = release.atLeast(Release.V1_33) ? release.minor() : Standard.LATEST;
   }
 
   /** What is wrong with the pod: first by the rules of the baseline, by id, then by the restricted ones. */

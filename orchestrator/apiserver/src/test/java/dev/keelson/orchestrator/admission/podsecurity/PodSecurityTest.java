@@ -190,4 +190,12 @@ class PodSecurityTest {
     new PodSecurity(lookup, Release.V1_35).check(review);
     assertThrows(Refusal.class, () -> new PodSecurity(lookup, Release.V1_34).check(review));
   }
+
+  @Test
+  void the_latest_standard_is_that_of_the_release() {
+    labels("'@enforce':'baseline'");
+    var review = pods.create(pod("'securityContext':{'sysctls':[{'name':'net.ipv4.tcp_notsent_lowat'}]}"));
+    assertThrows(Refusal.class, () -> new PodSecurity(lookup, Release.V1_36).check(review));
+    new PodSecurity(lookup, Release.V1_32).check(review);
+  }
 }
