@@ -4,12 +4,24 @@ import static dev.keelson.orchestrator.scheduler.Given.cluster;
 import static dev.keelson.orchestrator.scheduler.Given.node;
 import static dev.keelson.orchestrator.scheduler.Given.outcome;
 import static dev.keelson.orchestrator.scheduler.Given.pod;
+import static dev.keelson.orchestrator.scheduler.Given.snapshot;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.scheduler.place.Placement;
+import dev.keelson.orchestrator.scheduler.place.RandomChoice;
+import dev.keelson.orchestrator.scheduler.place.Scheduler;
+import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.PodsOnly;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 final class PodTopologySpreadTest {
@@ -80,5 +92,34 @@ final class PodTopologySpreadTest {
 
     assertArrayEquals(new long[] {100, 0},
         new PodTopologySpread(List.of(), true).of(soft, nodes, cluster(nodes.toArray(NodeInfo[]::new))));
+  }
+
+  @Test
+  void default_constraints_have_min_domains_and_node_policies() {
+    var inZone = web("p", "nodeSelector: {zone: a}");
+    assertTrue(fitsByDefault("minDomains: 1", inZone, b1));
+    assertFalse(fitsByDefault("minDomains: 2", inZone, b1));
+    assertFalse(fitsByDefault("nodeAffinityPolicy: Ignore", inZone, b1));
+
+    var tainted = node("b2", "labels=zone: b; spec=taints: [{key: k, effect: NoSchedule}]");
+    assertFalse(fitsByDefault("minDomains: 1", web("p", ""), tainted));
+    assertTrue(fitsByDefault("nodeTaintsPolicy: Honor", web("p", ""), tainted));
+  }
+
+  /** Zone a has a pod of the same Service already. */
+  private boolean fitsByDefault(String setting, PodInfo pending, NodeInfo other) {
+    var profile = SchedulerConfiguration.read(Yaml.node("""
+        {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
+         profiles: [{pluginConfig: [{name: PodTopologySpread, args: {defaultingType: List,
+           defaultConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, %s}]}}]}]}
+        """.formatted(setting))).profiles().firstEntry().getValue();
+    var nodes = snapshot(List.of(a1.plus(web("w1", "")), other), new PodsOnly() {
+      @Override
+      public Optional<LabelSelector> siblings(PodInfo pod) {
+        return Optional.of(LabelSelector.parse("app=web"));
+      }
+    });
+    var placement = Scheduler.place(pending, nodes, profile, new RandomChoice(0, new SplittableRandom(1)));
+    return placement instanceof Placement.On;
   }
 }
