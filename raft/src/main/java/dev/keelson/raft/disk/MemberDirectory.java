@@ -19,11 +19,11 @@ public final class MemberDirectory {
     PrivateFiles.restrictTree(settings.directory());
     Path file = settings.directory().resolve(FILE);
     String self = "cluster %x member %x%n".formatted(settings.clusterId(), settings.memberId());
-    if (!Files.exists(file) || Files.size(file) == 0) { // empty: the first start ended there, or the disk was full
+    String owner = Files.exists(file) ? Files.readString(file) : "";
+    if (owner.length() < self.length() && self.startsWith(owner)) { // new, or cut short by a power cut or a full disk
       Files.writeString(file, self, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       return;
     }
-    String owner = Files.readString(file);
     if (!owner.equals(self)) {
       throw new IOException("%s holds the log of %s, but this is %s: give this member its own data directory"
           .formatted(settings.directory(), owner.strip(), self.strip()));
