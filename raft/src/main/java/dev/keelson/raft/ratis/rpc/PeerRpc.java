@@ -52,6 +52,7 @@ public final class PeerRpc implements RaftServerRpc {
 
   private final Parts parts;
   private final DurableVotes votes;
+  private final ReceivedOffers offers;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AppendConfirmations confirmations = new AppendConfirmations();
 
@@ -97,6 +98,8 @@ public final class PeerRpc implements RaftServerRpc {
   private PeerRpc(Parts parts, RaftServer server) {
     this.parts = parts;
     this.votes = new DurableVotes(parts.files::forceNames);
+    this.offers = new ReceivedOffers(() -> isApplying(parts.appenders.division()),
+        () -> parts.appenders.division().getRaftConf().getLogEntryIndex());
     parts.peerListener.on(Method.APPEND, bytes -> handle(
         AppendEntriesRequestProto.parser(), bytes, AppendEntriesRequestProto::getServerRequest,
         request -> append(server, request, bytes.length)));
@@ -105,7 +108,7 @@ public final class PeerRpc implements RaftServerRpc {
         request -> runBlocking(() -> votes.answer(request, server::requestVote))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
-        request -> runBlocking(() -> server.installSnapshot(request))));
+        request -> runBlocking(() -> offers.pass(request, server::installSnapshot))));
     parts.peerListener.on(Method.STAND, bytes -> handle(
         StartLeaderElectionRequestProto.parser(), bytes, StartLeaderElectionRequestProto::getServerRequest,
         request -> runBlocking(() -> server.startLeaderElection(request))));
@@ -202,6 +205,9 @@ public final class PeerRpc implements RaftServerRpc {
     try {
       RaftServer.Division self = parts.appenders.division();
       boolean beat = request.getEntriesCount() == 0;
+      if (!beat && offers.isSaving()) {
+        throw new IOException("this member is saving the configuration of a checkpoint");
+      }
       CompletableFuture<AppendEntriesReplyProto> answer = parts.direct.append(request);
       if (answer == null) {
         if (beat && !parts.oldCopy.isWhole(request, last(self))) {
@@ -234,6 +240,10 @@ public final class PeerRpc implements RaftServerRpc {
     return space.isDone() ? written : written.thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
         ? space.thenApply(_ -> reply)
         : CompletableFuture.completedFuture(reply));
+  }
+
+  private static boolean isApplying(RaftServer.Division self) {
+    return self.getInfo().getLastAppliedIndex() < self.getRaftLog().getLastCommittedIndex();
   }
 
   /** In the log or, when that begins later, in the state. */
