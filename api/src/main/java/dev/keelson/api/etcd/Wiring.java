@@ -4,8 +4,10 @@ import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.auth.Accounts;
 import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.auth.Reservation;
+import dev.keelson.api.etcd.auth.StaleCalls;
 import dev.keelson.api.etcd.browse.StoreRoutes;
 import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.api.etcd.call.CatchUp;
 import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Readers;
@@ -145,10 +147,11 @@ final class Wiring {
     var all = new Replicated(store, replica, applier, watchHub(store, history),
         parts.add(new TreeHub(loop("tree"), store.tree())),
         new LeaseKeeper(expiry, time, leases(), store, replica, work),
-        new MembershipUpdates(identity.memberId(), store, replica), new Accounts(store), new AuthTree(store.tree()),
+        new MembershipUpdates(identity, store, replica), new Accounts(store), new AuthTree(store.tree()),
         new LeaderTracker(time, time), version);
     var sweeper = new TtlSweeper(expiry, time, time, store.tree(), replica, requestTimeout());
-    List.of(all.hub, all.keeper, new TreeListeners(all.treeHub, sweeper), all.members, all.accounts, all.authTree)
+    // Users come first, so that no watcher gets newer events than its permissions.
+    List.of(all.accounts, all.authTree, all.hub, all.keeper, new TreeListeners(all.treeHub, sweeper), all.members)
         .forEach(commits::add);
     var formatMark = new FormatMark(store, directory);
     commits.add(formatMark);
@@ -177,14 +180,16 @@ final class Wiring {
     var changes = new MemberChanges(
         backend, format, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
         requestTimeout());
-    Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, time));
+    CatchUp catchUp = catchUp(backend);
+    var stale = new StaleCalls(catchUp, changes);
+    Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, stale, time));
     var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
     var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper, all.version),
         callChecks, directory.path(), loop("upkeep"));
     Operations operations = operations(backend, all, services);
     var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
     ports.forMetrics();
-    HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth);
+    HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth, catchUp);
     Optional<HttpHandler> guardedV2 =
         settings.features().v2() ? Optional.of(callChecks.recovery().guarding(v2)) : Optional.empty();
     Gateway gateway = gateway(services, operations, readers);
@@ -194,9 +199,19 @@ final class Wiring {
         ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes), browserRules());
     parts.add(services).start();
     startCompaction(all.store, all.replica);
-    CompletableFuture<Void> ready = publish(all.replica);
+    CompletableFuture<Void> ready = publish(all.replica).thenRun(catchUp::published);
     return new Server(server, services.local(), members, reports, format, routes, operations,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
+  }
+
+  private CatchUp catchUp(Backend backend) {
+    // Requests that have waited go on on a reader, not on the replica's loop.
+    var catchUp =
+        new CatchUp(backend.replica()::status, () -> backend.reads().linearizable(() -> true), time::monotonicNanos);
+    if (Publisher.isPublished(backend.store(), identity.memberId())) {
+      catchUp.published();
+    }
+    return catchUp;
   }
 
   private BrowserRules browserRules() throws IOException {
@@ -260,7 +275,8 @@ final class Wiring {
   }
 
   private HttpHandler v2(
-      Backend backend, MemberChanges changes, TreeHub hub, LeaderTracker leader, AuthTree authTree, Auth auth) {
+      Backend backend, MemberChanges changes, TreeHub hub, LeaderTracker leader, AuthTree authTree, Auth auth,
+      CatchUp catchUp) {
     if (!settings.features().v2()) {
       return Texts::notFound;
     }
@@ -268,7 +284,7 @@ final class Wiring {
     var tree = new TreeService(backend.store().tree(), hub, replica, backend.reads(), requestTimeout(), time);
     var stats = new StatsPages(
         settings.member().name(), identity.memberId(), startedUnix, replica, leader, tree::stats);
-    return new V2Api(backend, changes, tree, stats.pages(), authTree, auth);
+    return new V2Api(backend, changes, tree, stats.pages(), authTree, auth, catchUp);
   }
 
   private PeerPages peerPages(Store store, ClusterVersion version, Readers readers) {

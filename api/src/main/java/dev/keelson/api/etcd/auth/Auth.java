@@ -43,8 +43,8 @@ public final class Auth implements AutoCloseable {
    * @throws IOException when a key for tokens cannot be read, with its name
    */
   public static Auth open(
-      AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, WallTime time)
-      throws IOException {
+      AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, StaleCalls stale,
+      WallTime time) throws IOException {
     Tokens tokens = switch (settings.tokens()) {
       case SIMPLE -> new SimpleTokens(settings.tokenIdleMax(), time);
       case JWT -> jwt(settings, time);
@@ -54,7 +54,7 @@ public final class Auth implements AutoCloseable {
     var remoteGuard = new RemoteGuard(reservation, backend.store(), backend.reads());
     var service = new AuthService(backend, accounts, passwords, tokens);
     return new Auth(passwords, service.define(),
-        new AuthInterceptor(accounts, identification, backend.store(), backend.reads(), remoteGuard),
+        new AuthInterceptor(accounts, identification, backend.store(), backend.reads(), remoteGuard, stale),
         new RootRights(accounts, identification, passwords, backend.reads()), remoteGuard,
         new Logins(accounts, service));
   }

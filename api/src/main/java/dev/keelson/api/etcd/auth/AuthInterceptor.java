@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.auth;
 
+import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.call.PermittedCall;
 import dev.keelson.api.etcd.call.Reads;
@@ -10,6 +11,8 @@ import dev.keelson.api.etcd.watch.WatchAuthorizer;
 import dev.keelson.api.proto.election.ElectionGrpc;
 import dev.keelson.api.proto.etcd.AuthGrpc;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
+import dev.keelson.api.proto.etcd.MaintenanceGrpc;
+import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.health.HealthGrpc;
 import dev.keelson.api.proto.lock.LockGrpc;
@@ -32,11 +35,11 @@ import java.util.function.Supplier;
 /** Authenticates every call while authentication is enabled, and applies the {@link RemoteGuard}. */
 public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer, RenewalCheck {
   /**
-   * Services that check permissions themselves: watches send refusals within the stream, and locks and elections
-   * consist of calls that are checked for the same caller. Health needs no permission.
+   * Services that check permissions themselves: locks and elections consist of calls that are checked for the same
+   * caller. Health needs no permission.
    */
   private static final Set<String> PASSED_SERVICES = Set.of(
-      WatchGrpc.SERVICE_NAME, LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME, HealthGrpc.SERVICE_NAME);
+      LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME, HealthGrpc.SERVICE_NAME);
 
   private static final Set<String> PASSED_METHODS = Set.of(
       AuthGrpc.getAuthenticateMethod().getFullMethodName(), AuthGrpc.getAuthStatusMethod().getFullMethodName());
@@ -46,13 +49,16 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   private final Rules rules;
   private final Reads reads;
   private final RemoteGuard remoteGuard;
+  private final StaleCalls stale;
 
-  AuthInterceptor(Accounts accounts, Identification identification, Store store, Reads reads, RemoteGuard remoteGuard) {
+  AuthInterceptor(Accounts accounts, Identification identification, Store store, Reads reads, RemoteGuard remoteGuard,
+      StaleCalls stale) {
     this.accounts = accounts;
     this.identification = identification;
     this.rules = new Rules(store, reads);
     this.reads = reads;
     this.remoteGuard = remoteGuard;
+    this.stale = stale;
   }
 
   @Override
@@ -69,29 +75,49 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
 
   private <Q, A> ServerCall.Listener<Q> authenticated(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    boolean talks = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.BIDI_STREAMING;
-    if (!accounts.now().enabled() && (talks || !remoteGuard.restricts(call.getAttributes()))) {
+    var method = call.getMethodDescriptor();
+    if (method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING) {
+      return stream(call, headers, next);
+    }
+    if (isExempt(method)
+        || (stale.catchUp().isCurrent() && !accounts.now().enabled() && !remoteGuard.restricts(call.getAttributes()))) {
       return next.startCall(call, headers);
     }
-    if (talks && identification.caller(headers, call.getAttributes()) instanceof Caller.Later) {
-      var late = new DeferredListener<>(call);
-      var _ = reads.confirmed().whenComplete((_, _) -> late.begin(() -> checked(call, headers, next)));
-      return late;
-    }
-    return checked(call, headers, next);
+    var connection = call.getAttributes();
+    var inner = method.getFullMethodName().equals(MaintenanceGrpc.getSnapshotMethod().getFullMethodName())
+        ? StaleCalls.snapshot(call, checkAgain(headers, connection)) : call;
+    return new PermittedCall<>(call, next.startCall(inner, headers), request -> check(request, headers, connection));
   }
 
-  private <Q, A> ServerCall.Listener<Q> checked(
+  /** Only if the accounts have changed: a token may expire while a large snapshot is written. */
+  private Supplier<CompletableFuture<Void>> checkAgain(Metadata headers, Attributes connection) {
+    var admitted = accounts.now();
+    return () -> accounts.now().equals(admitted)
+        ? CompletableFuture.allOf() : checkPermission(SnapshotRequest.getDefaultInstance(), headers, connection);
+  }
+
+  private <Q, A> ServerCall.Listener<Q> stream(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    if (stale.catchUp().hasData() && !(accounts.now().enabled()
+        && identification.caller(headers, call.getAttributes()) instanceof Caller.Later)) {
+      return startStream(call, headers, next);
+    }
+    var late = new DeferredListener<>(call);
+    var _ = stale.catchUp().confirm().whenComplete((_, failure) -> {
+      if (stale.catchUp().hasData()) {
+        late.begin(() -> startStream(call, headers, next));
+      } else {
+        call.close(Errors.status(failure), new Metadata());
+      }
+    });
+    return late;
+  }
+
+  private <Q, A> ServerCall.Listener<Q> startStream(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    var method = call.getMethodDescriptor();
-    if (isExempt(method)) {
-      return next.startCall(call, headers);
+    if (isWatch(call)) { // sends its refusals within the stream
+      return next.startCall(stale.watch(call, accounts), headers);
     }
-    if (method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING) {
-      return identified(call, headers, next);
-    }
-    return new PermittedCall<>(call, next.startCall(call, headers), request -> check(request, headers,
-        call.getAttributes()));
+    return accounts.now().enabled() ? identified(call, headers, next) : next.startCall(call, headers);
   }
 
   /** A stream cannot get a new token, so it keeps its user when the token expires. Permissions are the current ones. */
@@ -105,7 +131,8 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   }
 
   private CompletableFuture<Void> check(Object request, Metadata headers, Attributes connection) {
-    return guarded(request, connection, () -> checkPermission(request, headers, connection));
+    return stale.await(request)
+        .thenCompose(_ -> guarded(request, connection, () -> checkPermission(request, headers, connection)));
   }
 
   private CompletableFuture<Void> guarded(

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.backup;
 
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.member.Publisher;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
@@ -51,11 +52,8 @@ record SnapshotSource(long selfId, Store store, Replica replica, Duration timeou
     }
   }
 
-  /** A member publishes its client URLs through the log, so it then has all entries from before its first start. */
   private boolean hasServed() {
-    try (View view = store.view()) {
-      return view.members().stream().anyMatch(member -> member.id() == selfId && !member.clientUrls().isEmpty());
-    }
+    return Publisher.isPublished(store, selfId);
   }
 
   /** Not UNAVAILABLE, which etcd's client may retry without telling the user why. */

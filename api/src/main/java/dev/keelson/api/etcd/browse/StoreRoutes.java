@@ -75,7 +75,7 @@ public final class StoreRoutes {
       Grants grants = grants(visitor.etcdUser());
       switch (route) {
         case "read/access" -> respond(responder, Documents.access(grants, v2.isPresent()));
-        case "read/keys" -> respond(responder, keys(KeyQuery.parse(call.body()), grants));
+        case "read/keys" -> respond(responder, keys(KeyQuery.parse(call.body()), visitor.etcdUser()));
         case "read/watchers" -> respond(responder, watchers(grants));
         case "read/members" -> respond(responder, members.collect());
         default -> forward(route, forwarding);
@@ -95,10 +95,10 @@ public final class StoreRoutes {
     return Grants.of(state, user);
   }
 
-  private CompletableFuture<ObjectNode> keys(KeyQuery query, Grants grants) {
+  private CompletableFuture<ObjectNode> keys(KeyQuery query, String user) {
     return backend.reads().linearizable(() -> {
       try (View view = backend.store().view()) {
-        return new KeyTree(view, grants.readable(), query).page();
+        return new KeyTree(view, grants(user).readable(), query).page();
       }
     });
   }

@@ -105,6 +105,21 @@ public final class MemberChanges {
     return change(id, new Command.ChangeMember(id, peerUrls));
   }
 
+  /** Why {@link #add} would refuse, if this member knows no leader. */
+  public CompletableFuture<Optional<Outcome>> objectionToAdd(boolean learner) {
+    return withoutLeader(learner ? check::objectionToGrow : check::objectionToAdd);
+  }
+
+  /** Why {@link #remove} would refuse, if this member knows no leader. */
+  public CompletableFuture<Optional<Outcome>> objectionToRemove(long id) {
+    return withoutLeader(members -> check.objectionToRemove(id, members));
+  }
+
+  private CompletableFuture<Optional<Outcome>> withoutLeader(Function<List<Member>, Optional<Outcome>> objection) {
+    return strict && backend.replica().status().leaderId() == 0
+        ? list().thenApply(objection) : CompletableFuture.completedFuture(Optional.empty());
+  }
+
   private CompletableFuture<Outcome> unlessObjected(
       long id, Command command, Function<List<Member>, Optional<Outcome>> objection) {
     if (!strict) {

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.cluster;
 
+import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.CommitListener;
 import dev.keelson.store.Store;
@@ -17,10 +18,11 @@ public final class MembershipUpdates implements CommitListener {
   private final AtomicBoolean learner = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
 
-  public MembershipUpdates(long selfId, Store store, Replica replica) {
-    this.selfId = selfId;
+  public MembershipUpdates(Identity identity, Store store, Replica replica) {
+    this.selfId = identity.memberId();
     this.store = store;
     this.replica = replica;
+    noteRole(identity.members());
   }
 
   /** Whether this member gets the log and has no vote. Any thread. */
@@ -44,6 +46,11 @@ public final class MembershipUpdates implements CommitListener {
     publish();
   }
 
+  /** A new member is not in the first lists of the log. */
+  private void noteRole(List<Member> members) {
+    members.stream().filter(member -> member.id() == selfId).forEach(self -> learner.set(self.learner()));
+  }
+
   /** Before the log has brought the first members, the replica knows more than the store. */
   private void publish() {
     if (!started.get()) {
@@ -52,7 +59,7 @@ public final class MembershipUpdates implements CommitListener {
     try (View view = store.view()) {
       List<Member> members = view.members();
       if (!members.isEmpty()) {
-        learner.set(members.stream().anyMatch(member -> member.id() == selfId && member.learner()));
+        noteRole(members);
         replica.members(members, Set.copyOf(view.removedMembers()));
       }
     }

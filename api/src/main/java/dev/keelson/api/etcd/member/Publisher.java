@@ -3,6 +3,8 @@ package dev.keelson.api.etcd.member;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
+import dev.keelson.store.Store;
+import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +32,13 @@ public final class Publisher {
     this.identity = identity;
     this.timeout = timeout;
     this.later = later;
+  }
+
+  /** A member publishes its client URLs through the log, so it then has all entries from before its first start. */
+  public static boolean isPublished(Store store, long memberId) {
+    try (View view = store.view()) {
+      return view.members().stream().anyMatch(member -> member.id() == memberId && !member.clientUrls().isEmpty());
+    }
   }
 
   /** Completes when this member has applied its own announcement. Only then may it say that it is ready. */

@@ -1,8 +1,10 @@
 package dev.keelson.api.etcd.v2;
 
+import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.auth.RemoteGuard;
 import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.api.etcd.call.CatchUp;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
@@ -27,6 +29,7 @@ public final class V2Api implements HttpHandler {
 
   private final V2Guard guard;
   private final RemoteGuard remoteGuard;
+  private final CatchUp catchUp;
   private final KeysPage keys;
   private final MembersPage members;
   private final AuthPage auth;
@@ -42,11 +45,12 @@ public final class V2Api implements HttpHandler {
    * @param v3 the users of the v3 API
    */
   public V2Api(Backend backend, MemberChanges changes, TreeService tree, Map<String, Page> pages, AuthTree users,
-      Auth v3) {
+      Auth v3, CatchUp catchUp) {
     var clusterId = Long.toHexString(backend.headers().clusterId());
     this.remoteGuard = v3.remoteGuard();
+    this.catchUp = catchUp;
     this.guard = new V2Guard(users, v3.passwords(), v3.rootRights());
-    this.keys = new KeysPage(tree, guard, clusterId, backend.replica()::status);
+    this.keys = new KeysPage(tree, guard, catchUp, clusterId, backend.replica()::status);
     this.members = new MembersPage(changes, guard, () -> backend.replica().status().leaderId(), clusterId);
     this.auth = new AuthPage(users, tree, v3.passwords(), guard, clusterId);
     var all = new LinkedHashMap<>(pages);
@@ -70,19 +74,27 @@ public final class V2Api implements HttpHandler {
     if (KeysPage.serves(path)) {
       keys.handle(call);
     } else if (isAdministration(call.method(), path)) {
-      var _ = remoteGuard.hasFullAccess(CallContext.attributes(call)).thenAccept(full -> {
+      V2Guard.decide(call, remoteGuard.hasFullAccess(CallContext.attributes(call)), full -> {
         if (full) {
-          route(call, path);
+          routeAfterCatchUp(call, path, call.method().equals("GET") ? catchUp.hasData() : catchUp.isCurrent());
         } else {
           Answers.message(call, 403, RemoteGuard.REFUSAL, Map.of());
         }
-      }).exceptionally(broken -> {
-        Answers.message(call, 500, String.valueOf(broken.getMessage()), Map.of());
-        return null;
       });
     } else {
-      route(call, path);
+      routeAfterCatchUp(call, path, catchUp.hasData() || path.startsWith("/v2/stats/"));
     }
+  }
+
+  private void routeAfterCatchUp(HttpCall call, String path, boolean isRecentEnough) {
+    if (isRecentEnough) {
+      route(call, path);
+      return;
+    }
+    var _ = catchUp.confirm().thenRun(() -> route(call, path)).exceptionally(failure -> {
+      Answers.message(call, 500, String.valueOf(Errors.status(failure).getDescription()), Map.of());
+      return null;
+    });
   }
 
   private void route(HttpCall call, String path) {

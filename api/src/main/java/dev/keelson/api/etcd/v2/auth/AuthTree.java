@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ public final class AuthTree implements CommitListener {
 
   private final Tree tree;
   private final AtomicReference<Known> known;
+  private final AtomicLong version = new AtomicLong();
 
   /** What a file says, and the index of its last change. */
   record Kept<T>(T value, long index) {}
@@ -85,6 +87,10 @@ public final class AuthTree implements CommitListener {
     return known.get().enabled().isPresent();
   }
 
+  long version() {
+    return isEnabled() ? version.get() : -1;
+  }
+
   boolean isEnabled() {
     return known.get().enabled().orElse(false);
   }
@@ -124,6 +130,7 @@ public final class AuthTree implements CommitListener {
     for (var change : changes) {
       if (change.event().path().namespace() == Namespace.AUTH) {
         known.set(known.get().after(change.event().node()));
+        version.incrementAndGet();
       }
     }
   }
@@ -131,5 +138,6 @@ public final class AuthTree implements CommitListener {
   @Override
   public void replaced(long revision, long compactedTo) {
     known.set(read(tree));
+    version.incrementAndGet();
   }
 }

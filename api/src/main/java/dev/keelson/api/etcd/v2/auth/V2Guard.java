@@ -55,6 +55,11 @@ public final class V2Guard {
     return tree.hasSwitch();
   }
 
+  /** Changes whenever permissions may have changed. */
+  public long version() {
+    return tree.version();
+  }
+
   /** Whether v2 authentication is disabled. */
   public boolean isOpen() {
     return !tree.isEnabled();

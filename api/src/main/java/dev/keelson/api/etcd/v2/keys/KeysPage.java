@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.call.CatchUp;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.tree.TreeService;
 import dev.keelson.api.etcd.v2.auth.V2Guard;
@@ -13,6 +14,7 @@ import dev.keelson.store.v2.TreeReply;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Handles {@code /v2/keys} and everything below it. */
@@ -23,15 +25,17 @@ public final class KeysPage implements HttpHandler {
   private final KeysParser parser;
   private final KeysAnswers answers;
   private final V2Guard guard;
+  private final CatchUp catchUp;
 
   /**
    * For one member.
    *
    * @param clusterId in hexadecimal
    */
-  public KeysPage(TreeService tree, V2Guard guard, String clusterId, Supplier<RaftStatus> raft) {
+  public KeysPage(TreeService tree, V2Guard guard, CatchUp catchUp, String clusterId, Supplier<RaftStatus> raft) {
     this.tree = tree;
     this.guard = guard;
+    this.catchUp = catchUp;
     this.parser = new KeysParser(tree::nowNanos);
     this.answers = new KeysAnswers(clusterId, raft);
   }
@@ -50,33 +54,43 @@ public final class KeysPage implements HttpHandler {
     }
     switch (parser.parse(call)) {
       case KeysRequest.Refused(var error) -> answers.refuse(call, error);
+      case KeysRequest.Sound sound when needsLeader(sound) ? catchUp.isCurrent() : catchUp.hasData() ->
+          admit(call, sound);
       case KeysRequest.Sound sound -> {
-        tree.gotten(guard.hasSwitch()); // etcd looks here whether users are enabled, and may find nothing
-        if (guard.isOpen()) {
-          ask(call, sound);
-        } else {
-          askIfAdmitted(call, sound);
-        }
+        var _ = catchUp.confirm().thenRun(() -> admit(call, sound)).exceptionally(failure -> {
+          answers.refuse(call, KeysError.of(KeysError.Kind.RAFT_INTERNAL, words(failure)));
+          return null;
+        });
       }
     }
   }
 
-  private void askIfAdmitted(HttpCall call, KeysRequest.Sound request) {
+  private static boolean needsLeader(KeysRequest.Sound request) {
+    return request instanceof KeysRequest.Write || (request instanceof KeysRequest.Read read && read.quorum());
+  }
+
+  private void admit(HttpCall call, KeysRequest.Sound request) {
+    BooleanSupplier outdated = request instanceof KeysRequest.Watch ? catchUp.outdated(guard::version) : () -> false;
+    tree.gotten(guard.hasSwitch()); // etcd looks here whether users are enabled, and may find nothing
+    if (guard.isOpen()) {
+      ask(call, request, outdated);
+      return;
+    }
     var key = call.path().substring(KeysParser.PREFIX.length());
     V2Guard.decide(call, guard.mayUse(call, key, request.recursive()), admitted -> {
       if (admitted) {
-        ask(call, request);
+        ask(call, request, outdated);
       } else {
         answers.refuse(call, KeysError.of(KeysError.Kind.UNAUTHORIZED, "Insufficient credentials"));
       }
     });
   }
 
-  private void ask(HttpCall call, KeysRequest.Sound request) {
+  private void ask(HttpCall call, KeysRequest.Sound request, BooleanSupplier outdated) {
     switch (request) {
       case KeysRequest.Read read -> read(call, read);
       case KeysRequest.Write(var command, _, var silent) -> answer(call, tree.submit(command), silent);
-      case KeysRequest.Watch(var wanted) -> tree.watch(new KeysWatch(call, answers, wanted.stream()), wanted);
+      case KeysRequest.Watch(var wanted) -> tree.watch(new KeysWatch(call, answers, wanted.stream(), outdated), wanted);
     }
   }
 

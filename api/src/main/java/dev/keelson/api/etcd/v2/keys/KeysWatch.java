@@ -6,6 +6,7 @@ import dev.keelson.serving.http.HttpCall;
 import dev.keelson.store.v2.TreeRefusal;
 import dev.keelson.store.v2.watch.TreeSink;
 import dev.keelson.store.v2.watch.TreeWatcher;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +18,15 @@ final class KeysWatch implements TreeSink {
   private final HttpCall call;
   private final KeysAnswers answers;
   private final boolean streams;
+  private final BooleanSupplier outdated;
   private @Nullable AnswerStream stream;
 
-  KeysWatch(HttpCall call, KeysAnswers answers, boolean streams) {
+  /** @param outdated whether the watch was admitted with permissions that had already changed */
+  KeysWatch(HttpCall call, KeysAnswers answers, boolean streams, BooleanSupplier outdated) {
     this.call = call;
     this.answers = answers;
     this.streams = streams;
+    this.outdated = outdated;
   }
 
   @Override
@@ -47,6 +51,10 @@ final class KeysWatch implements TreeSink {
 
   private void pass(TreeWatcher watcher, AnswerStream to) {
     switch (watcher.next()) {
+      case TreeWatcher.Next.Event _ when outdated.getAsBoolean() -> {
+        watcher.remove();
+        to.end();
+      }
       case TreeWatcher.Next.Event(var event) ->
           to.write(TreeJson.event(event), streams ? () -> pass(watcher, to) : to::end);
       case TreeWatcher.Next.Nothing() -> {}
