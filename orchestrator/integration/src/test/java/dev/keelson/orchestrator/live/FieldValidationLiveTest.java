@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Strict field validation of custom resources in a server-side apply. Clients match on these messages. */
+/** Strict field validation of custom resources. Clients match on these messages. */
 final class FieldValidationLiveTest {
   private static final ResourceType DEFINITIONS =
       new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition");
@@ -45,6 +45,8 @@ final class FieldValidationLiveTest {
     while (!api.admin().read("/apis").toString().contains("example.com/v1")) {
       assertTrue(patience.lasts(), "never served");
     }
+    api.admin().create(new ResourceType("example.com", "v1", "things", "Thing"), "",
+        Yaml.object("metadata: {name: stored}"));
   }
 
   @AfterAll
@@ -68,5 +70,21 @@ final class FieldValidationLiveTest {
     var json = new ObjectMapper().readTree(answer.body());
     assertEquals(accepted, answer.statusCode() == 201, json::toString);
     assertTrue((accepted ? json.toString() : json.path("message").asText()).contains(expected), json::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      POST  | things        | json             | {"spec": {"a": [{"b": 1, "b": 2}]}}         | 400 | spec.a[0].b
+      PATCH | things/stored | merge-patch+json | {"spec": {"a": 1, "a": 2}}                  | 422 | spec.a
+      PATCH | things/stored | json-patch+json  | [{"op": "add", "op": "add", "path": "/spec"}] | 422 | [0].op
+      """)
+  void repeated_keys_in_json_are_refused(String method, String path, String type, String body, int code, String field)
+      throws Exception {
+    var answer = callers.ask(method, THING.replace("things/t", path), "application/json", "application/" + type,
+        body.getBytes(StandardCharsets.UTF_8));
+
+    var message = new ObjectMapper().readTree(answer.body()).path("message").asText();
+    assertEquals(code, answer.statusCode(), message);
+    assertTrue(message.endsWith("duplicate field \"" + field + '"'), message);
   }
 }

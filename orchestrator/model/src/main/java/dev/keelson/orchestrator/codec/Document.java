@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A decoded document without a kind.
  *
- * @param problems keys that are there twice, in YAML
+ * @param problems keys that are there twice
  */
 public record Document(JsonNode root, List<String> problems) {
   public Document {

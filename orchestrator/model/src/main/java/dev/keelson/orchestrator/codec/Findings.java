@@ -9,15 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The problems of a document: those that fieldValidation decides about, and the first fatal error. */
 final class Findings {
+  private static final int PATH_CHARS_MAX = 4096;
+
   private final SequencedSet<String> problems = new LinkedHashSet<>();
   private @Nullable String error;
+  private int duplicates;
 
   void unknown(String path) {
     add("unknown field " + GoQuote.quote(path));
   }
 
-  void duplicate(String path) {
-    add("duplicate field " + GoQuote.quote(path));
+  /** Counts the calls, because a body can repeat one key very often below a path of a megabyte. */
+  void duplicate(Path path) {
+    if (duplicates++ < Limits.PROBLEMS_MAX) {
+      var text = path.text();
+      add("duplicate field " + GoQuote.quote(text.substring(0, Math.min(text.length(), PATH_CHARS_MAX))));
+    }
   }
 
   /** A problem in its own words. */

@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.status.Refusals;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes objects from JSON. */
@@ -77,11 +76,12 @@ final class JsonBodies {
       if (tokens.nextToken() == null) {
         throw Refusals.badRequest("unexpected end of JSON input");
       }
-      var root = new TokenReader(tokens, new Findings()).any();
+      var findings = new Findings();
+      var root = new TokenReader(tokens, findings).any();
       if (tokens.nextToken() != null) {
         throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
       }
-      return new Document(root, List.of());
+      return new Document(root, findings.problems());
     } catch (JsonProcessingException | CharConversionException broken) {
       throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
     } catch (Unreadable unreadable) {

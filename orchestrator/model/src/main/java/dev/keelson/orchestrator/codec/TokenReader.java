@@ -35,6 +35,15 @@ final class TokenReader {
   /** The number of {@link Unions} around the current token. In them, Go drops unknown fields without a warning. */
   private int unions;
 
+  /** What happens to the members of objects that no shape describes. */
+  private enum Members {
+    /** Go keeps the text of a raw extension, and so does not see repeated keys. */
+    RAW,
+    CHECKED,
+    /** Reported and dropped. */
+    UNKNOWN
+  }
+
   TokenReader(JsonParser tokens, Findings findings) {
     this.tokens = tokens;
     this.findings = findings;
@@ -54,7 +63,7 @@ final class TokenReader {
       }
       path.field(shape, name);
       if (values[position] != null) {
-        findings.duplicate(path.text());
+        findings.duplicate(path);
       }
       values[position] = field(shape, position);
       path.leave();
@@ -68,7 +77,7 @@ final class TokenReader {
     if (others == null) {
       unknown(name);
     } else {
-      others.set(name, any());
+      member(others, name, Members.CHECKED);
     }
   }
 
@@ -106,14 +115,14 @@ final class TokenReader {
   private JsonNode value(Shape shape, StructShape struct, int position, int levels) throws IOException {
     var token = tokens.currentToken();
     if (struct.isCustom() && !isPart(shape, token)) {
-      return any();
+      return any(keepsUnknown(shape) ? Members.CHECKED : Members.UNKNOWN);
     }
     if (token == JsonToken.VALUE_NULL) {
       return MissingNode.getInstance();
     }
     return switch (shape) {
       case ScalarShape scalar -> scalars.read(scalar, new GoType(struct.goType(position), levels));
-      case AnyShape _ -> any();
+      case AnyShape _ -> any(Members.RAW);
       case StructShape inner when token == JsonToken.START_OBJECT -> struct(inner);
       case MapShape map when token == JsonToken.START_OBJECT -> map(map, struct, position, levels);
       case ListShape list when token == JsonToken.START_ARRAY -> list(list, struct, position, levels);
@@ -134,6 +143,14 @@ final class TokenReader {
     };
   }
 
+  private static boolean keepsUnknown(Shape shape) {
+    return switch (shape) {
+      case StructShape struct -> struct.isOpen();
+      case MapShape _, ListShape _, ScalarShape _ -> false;
+      case AnyShape _ -> true;
+    };
+  }
+
   private ObjectNode map(MapShape shape, StructShape struct, int position, int levels) throws IOException {
     var map = NODES.objectNode();
     for (var key = tokens.nextFieldName(); key != null; key = tokens.nextFieldName()) {
@@ -141,7 +158,7 @@ final class TokenReader {
       path.key(key);
       var value = value(shape.values(), struct, position, levels + 1);
       if (map.replace(key, value.isMissingNode() ? Zeros.of(shape.values()) : value) != null) {
-        findings.duplicate(path.text());
+        findings.duplicate(path);
       }
       path.leave();
     }
@@ -164,27 +181,45 @@ final class TokenReader {
 
   /** Anything, as it is; of members of the same name the last one stays. */
   JsonNode any() throws IOException {
+    return any(Members.CHECKED);
+  }
+
+  private JsonNode any(Members members) throws IOException {
     return switch (tokens.currentToken()) {
-      case START_OBJECT -> anyObject();
-      case START_ARRAY -> anyList();
+      case START_OBJECT -> anyObject(members);
+      case START_ARRAY -> anyList(members);
       case VALUE_NULL -> NullNode.instance;
       default -> scalars.any();
     };
   }
 
-  private JsonNode anyObject() throws IOException {
+  private JsonNode anyObject(Members members) throws IOException {
     var object = NODES.objectNode();
     for (var name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
       tokens.nextToken();
-      object.set(name, any());
+      if (members == Members.UNKNOWN) {
+        unknown(name);
+      } else {
+        member(object, name, members);
+      }
     }
     return object;
   }
 
-  private JsonNode anyList() throws IOException {
+  private void member(ObjectNode object, String name, Members members) throws IOException {
+    path.key(name);
+    if (object.replace(name, any(members)) != null && members == Members.CHECKED) {
+      findings.duplicate(path);
+    }
+    path.leave();
+  }
+
+  private JsonNode anyList(Members members) throws IOException {
     var list = NODES.arrayNode();
     while (tokens.nextToken() != JsonToken.END_ARRAY) {
-      list.add(any());
+      path.item(list.size());
+      list.add(any(members));
+      path.leave();
     }
     return list;
   }

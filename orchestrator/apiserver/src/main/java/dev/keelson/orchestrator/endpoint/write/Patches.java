@@ -20,6 +20,7 @@ import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Converts the body of a PATCH to a change, except for server-side apply. */
 public final class Patches {
@@ -38,13 +39,15 @@ public final class Patches {
   /** A change of the object as the client sees it. */
   public Change of(PatchType type, ApiCall call, Served served, FieldValidation validation) {
     var document = Codec.parse(call.http().body(), Format.JSON);
-    boolean statusAlone = isOfStatusAlone(type, call, served, document.root());
+    boolean statusAlone = document.problems().isEmpty() && isOfStatusAlone(type, call, served, document.root());
     return old -> {
       var quick = statusAlone ? status(type, served, document.root(), old.orElseThrow()) : Optional.<ObjectNode>empty();
       var object = quick.orElseGet(() -> {
         var patched = type.apply(served.fromStored(old.orElseThrow()), document.root(), served.resource().shape());
         var decoded = decoded(patched, served);
-        Problems.reportProblems(call, decoded, validation, text ->
+        var repeated = document.problems().stream().map(text -> type == PatchType.JSON ? "json patch " + text : text);
+        var problems = Stream.concat(repeated, decoded.problems().stream()).toList();
+        Problems.reportProblems(call, new Decoded(decoded.object(), problems), validation, text ->
             Refusals.invalid("", "", "", List.of(FieldError.invalid("patch", decoded.object().toString(), text))));
         return decoded.object();
       });
