@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** Determines the JSON schema type of a value. */
 final class Types {
+  /** Above it, a floating-point number may be a rounded integer. */
+  private static final double EXACT_MAX = 0x1p53 - 1;
+
   private Types() {}
 
   static Optional<FieldError> mismatch(String path, JsonNode value, JsonNode schema) {
@@ -19,17 +22,21 @@ final class Types {
     return fits ? Optional.empty() : Optional.of(Wording.type(path, type, wanted));
   }
 
-  /** A number without a fraction is an integer, however it is written. */
   private static String of(JsonNode value) {
     return switch (value.getNodeType()) {
       case STRING -> "string";
       case BOOLEAN -> "boolean";
-      case NUMBER -> value.isIntegralNumber() || value.doubleValue() == Math.rint(value.doubleValue())
-          ? "integer" : "number";
+      case NUMBER -> isInteger(value) ? "integer" : "number";
       case OBJECT -> "object";
       case ARRAY -> "array";
       case NULL, MISSING, POJO, BINARY -> "null";
     };
+  }
+
+  /** Whether a client can decode it into an int64. 2.0 counts, because it is stored as 2. */
+  private static boolean isInteger(JsonNode number) {
+    return number.isIntegralNumber() ? number.canConvertToLong()
+        : number.canConvertToExactIntegral() && Math.abs(number.doubleValue()) <= EXACT_MAX;
   }
 
   /** 1 and 1.0 are the same. */
