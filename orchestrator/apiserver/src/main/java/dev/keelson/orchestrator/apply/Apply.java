@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 import dev.keelson.orchestrator.apply.typed.Comparison;
+import dev.keelson.orchestrator.apply.typed.EmptyValues;
 import dev.keelson.orchestrator.apply.typed.Extraction;
 import dev.keelson.orchestrator.apply.typed.Merge;
 import dev.keelson.orchestrator.apply.typed.Nulls;
@@ -41,7 +42,10 @@ final class Apply {
     var claimed = Extraction.of(desired, shape).without(writer.ignored());
     managers.put(self, new ManagerFields(writer.apiVersion(), last.time(), claimed));
     var merged = Merge.of(live, desired, shape);
-    var object = Nulls.dropped(Pruning.of(merged, shape, last.fields(), managers.owned()), shape);
+    var pruned = Pruning.of(merged, shape, last.fields(), managers.owned());
+    // Earlier releases leave a null, which the schema of a custom resource refuses.
+    var object = Nulls.dropped(
+        release.atLeast(Release.V1_36) ? EmptyValues.restored(pruned, merged, desired, shape) : pruned, shape);
 
     // A null inside an atomic list would otherwise count as a change of the list.
     var before = Nulls.dropped(live, shape);

@@ -23,6 +23,11 @@ public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   }
 
   @Override
+  public void defaultsOfApplied(Resource resource, ObjectNode object) {
+    of(resource).defaultsOfApplied(resource, object);
+  }
+
+  @Override
   public void prepareCreate(Resource resource, ObjectNode object, User user) {
     of(resource).prepareCreate(resource, object, user);
   }

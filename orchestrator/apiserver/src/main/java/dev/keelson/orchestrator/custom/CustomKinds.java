@@ -34,7 +34,16 @@ public final class CustomKinds implements Kinds {
 
   @Override
   public void defaults(Resource resource, ObjectNode object) {
-    if (!StructuralDefaults.apply(object, custom(resource).schema())) {
+    fill(resource, object, true);
+  }
+
+  @Override
+  public void defaultsOfApplied(Resource resource, ObjectNode object) {
+    fill(resource, object, false);
+  }
+
+  private static void fill(Resource resource, ObjectNode object, boolean dropsNulls) {
+    if (!StructuralDefaults.apply(object, custom(resource).schema(), dropsNulls)) {
       throw Refusals.tooLarge("the defaults of the schema add more than " + StructuralDefaults.BYTES_MAX
           + " bytes to this object");
     }

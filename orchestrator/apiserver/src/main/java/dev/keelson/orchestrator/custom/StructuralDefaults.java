@@ -9,13 +9,21 @@ public final class StructuralDefaults {
   /** As many as a request may have. A default is repeated for every item of a list, and may contain lists itself. */
   public static final int BYTES_MAX = 3 << 20;
 
+  private final boolean dropsNulls;
   private long added;
 
-  private StructuralDefaults() {}
+  private StructuralDefaults(boolean dropsNulls) {
+    this.dropsNulls = dropsNulls;
+  }
 
   /** Changes the value in place. Returns false if it has stopped because the defaults exceed {@link #BYTES_MAX}. */
   public static boolean apply(JsonNode value, JsonNode schema) {
-    var defaults = new StructuralDefaults();
+    return apply(value, schema, true);
+  }
+
+  /** @param dropsNulls whether a null that is neither allowed nor has a default is removed, or left to validation */
+  static boolean apply(JsonNode value, JsonNode schema, boolean dropsNulls) {
+    var defaults = new StructuralDefaults(dropsNulls);
     defaults.visit(value, schema);
     return defaults.added <= BYTES_MAX;
   }
@@ -54,6 +62,9 @@ public final class StructuralDefaults {
     }
     var values = schema.path("additionalProperties");
     if (values.isObject()) {
+      if (dropsNulls && !values.has("default")) {
+        object.removeIf(value -> isNoValue(value, values));
+      }
       for (var member : object.properties()) {
         if (isNoValue(member.getValue(), values) && values.has("default") && added <= BYTES_MAX) {
           member.setValue(copy(values.path("default")));
@@ -70,7 +81,7 @@ public final class StructuralDefaults {
     if (lacking && !initial.isMissingNode()) {
       added += name.length();
       object.set(name, copy(initial));
-    } else if (lacking) {
+    } else if (lacking && dropsNulls) {
       object.remove(name);
     }
     visit(object.path(name), schema);

@@ -15,6 +15,11 @@ public interface Kinds {
   /** Fills in what the client left out. */
   void defaults(Resource resource, ObjectNode object);
 
+  /** The same for the result of a server-side apply, in which the applier manages a null like any other value. */
+  default void defaultsOfApplied(Resource resource, ObjectNode object) {
+    defaults(resource, object);
+  }
+
   /** Sets the fields of a new object that the server decides: phases, finalizers, the user who created it. */
   void prepareCreate(Resource resource, ObjectNode object, User user);
 

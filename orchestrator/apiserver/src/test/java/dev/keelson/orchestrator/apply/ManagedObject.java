@@ -31,9 +31,13 @@ public final class ManagedObject {
   }
 
   ManagedObject(String apiVersion, String kind, Release release) {
+    this(apiVersion, SCHEMA.kind(apiVersion, kind).orElseThrow().shape(), release);
+  }
+
+  ManagedObject(String apiVersion, StructShape shape, Release release) {
     fields = new ManagedFields(() -> Instant.ofEpochSecond(this.seconds), release);
     this.apiVersion = apiVersion;
-    shape = SCHEMA.kind(apiVersion, kind).orElseThrow().shape();
+    this.shape = shape;
   }
 
   public static ObjectNode json(String text) {

@@ -113,6 +113,7 @@ final class CustomResourceTest {
       | {"kept":[{"a":{"b":[{"c":1}]},"known":{}}],"most":5,"size":1,"when":"ab"} \
       | unknown field "spec.kept[0].known.d"
       {when: ab, size: null}        | {"most":5,"size":1,"when":"ab"}                  | ``
+      {when: ab, labels: {a: null, b: c}} | {"labels":{"b":"c"},"most":5,"size":1,"when":"ab"} | ``
       {when: ab, mode: null}        | {"mode":null,"most":5,"size":1,"when":"ab"}      | ``
       {when: ab, size: 0, port: ""} | {"most":5,"port":"","size":0,"when":"ab"}        | ``
       """)
@@ -281,5 +282,16 @@ final class CustomResourceTest {
     var errors = texts(KINDS.checkCreate(holder, Yaml.object(
         "{apiVersion: example.com/v1, kind: Thing, metadata: {name: x, namespace: here}, e: {" + members + "}}")));
     assertTrue(error.isEmpty() ? errors.isEmpty() : errors.startsWith(error), errors);
+  }
+
+  @Test
+  void an_applied_null_is_refused_unless_it_is_allowed_or_has_a_default() {
+    var object = read("{when: ab, mode: null, size: null, date: null}").object();
+    KINDS.defaultsOfApplied(RESOURCE, object);
+    assertEquals(List.of("spec.date", "<nil>"), paths(KINDS.checkCreate(RESOURCE, object)));
+  }
+
+  private static List<String> paths(List<FieldError> errors) {
+    return errors.stream().map(FieldError::path).toList();
   }
 }

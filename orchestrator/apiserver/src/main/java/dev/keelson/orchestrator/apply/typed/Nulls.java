@@ -9,13 +9,19 @@ import dev.keelson.orchestrator.schema.MapShape;
 import dev.keelson.orchestrator.schema.ScalarShape;
 import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.value.Trees;
 
-/** Removes nulls that a merge or removal has left. Only in free-form JSON are they values. */
+/** Removes nulls that a merge or removal has left. They are values only in free-form JSON and in custom resources. */
 public final class Nulls {
   private Nulls() {}
 
   /** Shares what has none. */
   public static ObjectNode dropped(ObjectNode object, Shape shape) {
+    if (shape instanceof StructShape struct && struct.isCustom()) {
+      var copy = Trees.shallowCopy(object);
+      return object.get("metadata") instanceof ObjectNode metadata
+          ? copy.set("metadata", dropped(metadata, FieldType.of(shape).member("metadata").shape())) : copy;
+    }
     var left = JsonNodeFactory.instance.objectNode();
     for (var member : object.properties()) {
       if (!member.getValue().isNull()) {

@@ -88,7 +88,7 @@ public final class Applies {
       Writer.checkPlace(call, served, object);
       old.ifPresent(there -> Writer.checkUid(call, served, desired, there));
       var stored = served.toDecided(codec.decode(object, target).object());
-      kinds.defaults(served.decided(), stored);
+      kinds.defaultsOfApplied(served.decided(), stored);
       return new Desired(stored, true, true);
     };
   }
