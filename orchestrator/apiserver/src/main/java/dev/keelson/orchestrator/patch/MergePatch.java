@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -22,10 +23,19 @@ public final class MergePatch {
       switch (change.getValue()) {
         case ObjectNode below -> target.set(name, merge(objectAt(target, name), below));
         case JsonNode value when value.isNull() -> target.remove(name);
-        case JsonNode value -> target.set(name, value.deepCopy());
+        case JsonNode value -> target.set(name, target.path(name).isObject() ? value.deepCopy() : pruned(value));
       }
     }
     return target;
+  }
+
+  /** Unlike the RFC, Kubernetes also removes the null members of objects in a list, unless it replaces an object. */
+  private static JsonNode pruned(JsonNode value) {
+    return switch (value) {
+      case ObjectNode object -> merge(object.objectNode(), object);
+      case ArrayNode list -> list.arrayNode().addAll(list.valueStream().map(MergePatch::pruned).toList());
+      default -> value;
+    };
   }
 
   private static ObjectNode objectAt(ObjectNode target, String name) {

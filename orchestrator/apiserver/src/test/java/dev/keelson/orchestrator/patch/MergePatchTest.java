@@ -22,6 +22,7 @@ final class MergePatchTest {
       {a:'c'}        | {a:['b']}            | {a:['b']}
       {a:{b:'c'}}    | {a:{b:'d', c:null}}  | {a:{b:'d'}}
       {a:[{b:'c'}]}  | {a:[1]}              | {a:[1]}
+      {}             | {a:[null, {b:null}]} | {a:[null, {}]}
       {e:null}       | {a:1}                | {e:null, a:1}
       {}             | {a:{bb:{ccc:null}}}  | {a:{bb:{}}}
       {a:'x'}        | {a:{b:{c:1, d:null}}} | {a:{b:{c:1}}}
