@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.custom;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.GoQuote;
 import dev.keelson.orchestrator.custom.validation.ObjectCheck;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Custom;
@@ -18,11 +20,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Custom kinds, as their definitions describe them. */
 public final class CustomKinds implements Kinds {
   private static final KindRules RULES = KindRules.NONE.withAnyFinalizers();
+  private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
   /** Forgotten with the definition's version that they were made of, or when memory is short. */
   private final Map<Custom, SoftReference<ObjectCheck>> checks = Collections.synchronizedMap(new WeakHashMap<>());
@@ -55,6 +62,16 @@ public final class CustomKinds implements Kinds {
   @Override
   public void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old) {}
 
+  /** Clients apply a null for a status that they have not set yet. */
+  @Override
+  public void prepareSubresource(
+      Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {
+    if (object.path("status").isNull() && !old.has("status")
+        && !custom(resource).schema().at("/properties/status/nullable").asBoolean()) {
+      object.remove("status");
+    }
+  }
+
   @Override
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
     var errors = new ArrayList<>(Rules.of(Release.LATEST).create(RULES, resource.namespaced(), object));
@@ -65,8 +82,20 @@ public final class CustomKinds implements Kinds {
   @Override
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     var errors = new ArrayList<>(Rules.of(Release.LATEST).update(RULES, object, old));
-    errors.addAll(check(resource).errors(object, old));
+    var check = check(resource);
+    errors.addAll(subresource.equals("status") ? check.statusErrors(object, old) : check.errors(object, old));
     return errors;
+  }
+
+  @Override
+  public void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {
+    var added = new TreeSet<String>();
+    object.at("/metadata/finalizers").forEach(name -> added.add(name.asText()));
+    old.at("/metadata/finalizers").forEach(name -> added.remove(name.asText()));
+    added.removeIf(name -> name.contains("/") || STANDARD_FINALIZERS.contains(name));
+    added.forEach(name -> warnings.accept("metadata.finalizers: " + GoQuote.quote(name)
+        + ": prefer a domain-qualified finalizer name" + (name.contains(".") ? " including a path (/)" : "")
+        + " to avoid accidental conflicts with other finalizer writers"));
   }
 
   private ObjectCheck check(Resource resource) {

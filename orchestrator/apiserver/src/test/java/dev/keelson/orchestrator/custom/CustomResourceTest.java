@@ -137,8 +137,6 @@ final class CustomResourceTest {
       {when: ab, port: 80}           | ``
       {when: ab, steps: [{name: a}, {name: a}]} | spec.steps[1]: Duplicate value: {"name":"a"}
       {when: ab, names: [a, a]}      | spec.names[1]: Duplicate value: "a"
-      {when: ab, one: {}}            | <nil>: Invalid value: "": "spec.one" must validate one and only one schema \
-      (oneOf). Found none valid
       {when: ab, one: {a: x, b: x}}  | <nil>: Invalid value: "": "spec.one" must validate one and only one schema \
       (oneOf). Found 2 valid alternatives
       """)
@@ -156,6 +154,8 @@ final class CustomResourceTest {
       {when: ab, labels: {a: 1}}  | spec.labels.a: Invalid value: "integer": spec.labels.a in body must be of type \
       string: "integer"
       {when: ab, inner: {kind: A}} | spec.inner.apiVersion: Required value: must not be empty
+      {when: ab, one: {}}         | <nil>: Invalid value: "": "spec.one" must validate one and only one schema \
+      (oneOf). Found none valid; spec.one.a: Required value
       {when: ab, mode: Odd}       | spec.mode: Unsupported value: "Odd": supported values: "Quick", "Slow"
       {when: ab, names: [a, b, c]} | spec.names: Too many: 3: must have at most 2 items
       {when: ab, date: today}     | spec.date: Invalid value: "today": spec.date in body must be of type date-time: \
@@ -285,13 +285,22 @@ final class CustomResourceTest {
   }
 
   @Test
-  void an_applied_null_is_refused_unless_it_is_allowed_or_has_a_default() {
-    var object = read("{when: ab, mode: null, size: null, date: null}").object();
+  void an_applied_null_is_refused_unless_it_has_a_default() {
+    var object = read("{when: ab, size: null, date: null}").object();
     KINDS.defaultsOfApplied(RESOURCE, object);
     assertEquals(List.of("spec.date", "<nil>"), paths(KINDS.checkCreate(RESOURCE, object)));
   }
 
   private static List<String> paths(List<FieldError> errors) {
     return errors.stream().map(FieldError::path).toList();
+  }
+
+  @Test
+  void a_new_finalizer_without_a_path_gets_a_warning() {
+    var warnings = new ArrayList<String>();
+    KINDS.warn(RESOURCE, Yaml.object("metadata: {finalizers: [old, new, orphan, a.b/c]}"),
+        Yaml.object("metadata: {finalizers: [old]}"), warnings::add);
+    assertEquals(List.of("metadata.finalizers: \"new\": prefer a domain-qualified finalizer name to avoid accidental"
+        + " conflicts with other finalizer writers"), warnings);
   }
 }

@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.cel;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
-import dev.keelson.gotext.GoDuration;
 import dev.keelson.orchestrator.cel.type.Identifiers;
+import dev.keelson.orchestrator.value.SchemaDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -27,9 +27,7 @@ public final class Values {
     return switch (value.getNodeType()) {
       case STRING -> text(value.textValue(), schema.path("format").asText());
       case BOOLEAN -> value.booleanValue();
-      case NUMBER -> value.isIntegralNumber() && !schema.path("type").asText().equals("number")
-          ? (Object) value.longValue()
-          : value.doubleValue();
+      case NUMBER -> isInteger(value, schema) ? (Object) value.longValue() : value.doubleValue();
       case ARRAY -> {
         var items = new ArrayList<Object>();
         value.forEach(item -> items.add(of(item, schema.path("items"))));
@@ -45,12 +43,22 @@ public final class Values {
     };
   }
 
+  /** An integer field may hold 2.0 until the object is stored. */
+  private static boolean isInteger(JsonNode number, JsonNode schema) {
+    var type = schema.path("type").asText();
+    return number.isIntegralNumber() ? !type.equals("number")
+        : type.equals("integer") && number.canConvertToExactIntegral() && number.canConvertToLong();
+  }
+
   private static Object object(JsonNode value, JsonNode schema) {
     var members = new LinkedHashMap<String, Object>();
     var properties = schema.path("properties");
     for (var member : value.properties()) {
       var name = member.getKey();
       boolean property = properties.has(name);
+      if (property && member.getValue().isNull()) {
+        continue; // to has(), a null field is absent, unlike a null in a map
+      }
       members.put(property ? Identifiers.escaped(name) : name,
           of(member.getValue(), property ? properties.path(name) : schema.path("additionalProperties")));
     }
@@ -61,7 +69,7 @@ public final class Values {
     return switch (format) {
       case "date-time" -> time(text);
       case "date" -> time(text + "T00:00:00Z");
-      case "duration" -> GoDuration.find(text).orElse(Duration.ZERO);
+      case "duration" -> SchemaDuration.find(text).orElse(Duration.ZERO);
       case "byte" -> CelByteString.of(Base64.getDecoder().decode(text));
       default -> text;
     };

@@ -53,12 +53,12 @@ final class TokenReader {
   /** The struct whose first token is current. */
   ObjectNode struct(StructShape shape) throws IOException {
     var values = new JsonNode[shape.fields().size()];
-    var others = shape.isOpen() ? NODES.objectNode() : null;
+    var others = shape.isCustom() ? NODES.objectNode() : null;
     for (var name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
       tokens.nextToken();
       var position = shape.position(name);
       if (position < 0) {
-        other(name, others);
+        other(name, others, shape.isOpen());
         continue;
       }
       path.field(shape, name);
@@ -69,15 +69,15 @@ final class TokenReader {
       path.leave();
     }
     var object = Assembly.of(shape, values);
-    return others == null ? object : object.setAll(others);
+    return others == null || !shape.isOpen() ? object : object.setAll(others);
   }
 
-  /** @param others null where other members do not stay */
-  private void other(String name, @Nullable ObjectNode others) throws IOException {
+  /** @param others null in a Go struct, where unknown members are not even checked for repeated keys */
+  private void other(String name, @Nullable ObjectNode others, boolean open) throws IOException {
     if (others == null) {
       unknown(name);
     } else {
-      member(others, name, Members.CHECKED);
+      member(others, name, open ? Members.CHECKED : Members.UNKNOWN);
     }
   }
 
@@ -197,18 +197,18 @@ final class TokenReader {
     var object = NODES.objectNode();
     for (var name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
       tokens.nextToken();
-      if (members == Members.UNKNOWN) {
-        unknown(name);
-      } else {
-        member(object, name, members);
-      }
+      member(object, name, members);
     }
-    return object;
+    return members == Members.UNKNOWN ? object.removeAll() : object;
   }
 
   private void member(ObjectNode object, String name, Members members) throws IOException {
     path.key(name);
-    if (object.replace(name, any(members)) != null && members == Members.CHECKED) {
+    if (members == Members.UNKNOWN) {
+      findings.unknown(path.text());
+    }
+    boolean raw = members == Members.RAW;
+    if (object.replace(name, any(raw ? Members.RAW : Members.CHECKED)) != null && !raw) {
       findings.duplicate(path);
     }
     path.leave();

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.math.BigDecimal;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
 final class Amounts {
   private Amounts() {}
 
-  static void check(String path, JsonNode value, JsonNode schema, List<FieldError> errors) {
+  static void check(String path, JsonNode value, JsonNode schema, List<FieldError> errors, Release release) {
     var number = value.decimalValue();
     if (schema.has("maximum")) {
       boolean exclusive = schema.path("exclusiveMaximum").asBoolean();
@@ -30,8 +31,14 @@ final class Amounts {
     if (step.signum() > 0 && number.remainder(step).signum() != 0) {
       errors.add(Wording.invalid(path, value, "should be a multiple of " + text(schema, "multipleOf")));
     }
-    if (schema.path("format").asText().equals("int32") && !value.canConvertToInt()) {
-      errors.add(Wording.invalid(path, value, "must be of type int32"));
+    var format = schema.path("format").asText();
+    boolean fits = switch (schema.path("type").asText() + " " + format) {
+      case "integer int32" -> value.canConvertToInt();
+      case "number float" -> Float.isFinite(value.floatValue());
+      default -> true;
+    };
+    if (!fits && release.atLeast(Release.V1_36)) {
+      errors.add(Wording.invalid(path, value, "must be of type " + format));
     }
   }
 

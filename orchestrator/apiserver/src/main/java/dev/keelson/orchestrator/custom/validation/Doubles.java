@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.custom.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.status.FieldError;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 
 /** Finds duplicate items in sets, and duplicate keys in lists with keys. */
@@ -15,10 +15,16 @@ final class Doubles {
     if (!type.equals("set") && !type.equals("map")) {
       return;
     }
-    var seen = new HashSet<JsonNode>();
+    for (int i = 0; type.equals("map") && i < list.size(); i++) {
+      if (!list.get(i).isObject() && !list.get(i).isNull()) {
+        errors.add(FieldError.invalid(path + "[" + i + "]", list.get(i), "must be an object in a list of type map"));
+        return;
+      }
+    }
+    var counts = new HashMap<JsonNode, Integer>();
     for (int i = 0; i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var identity = type.equals("set") ? list.get(i) : key(list.get(i), schema);
-      if (!seen.add(identity)) {
+      if (counts.merge(identity, 1, Integer::sum) == 2) {
         errors.add(FieldError.duplicate(path + "[" + i + "]", identity));
       }
     }

@@ -17,6 +17,21 @@ final class FieldPaths {
    * @throws InvalidValue if the path is malformed, or the schema has no such field
    */
   static JsonNode resolve(String path, JsonNode root, boolean brackets) {
+    return walk(path, root, brackets, new StringBuilder());
+  }
+
+  /** The path below {@code parent} as a field error names it: {@code spec.labels[a.b]}. */
+  static String inError(String parent, String path, JsonNode schema) {
+    var steps = new StringBuilder();
+    try {
+      var _ = walk(path, schema, true, steps);
+    } catch (InvalidValue _) {
+      return parent; // of a CRD that was stored before these paths were validated
+    }
+    return (parent + (steps.indexOf("[") == 0 ? "." : "") + steps).replaceFirst("^\\.", "");
+  }
+
+  private static JsonNode walk(String path, JsonNode root, boolean brackets, StringBuilder steps) {
     var schema = root;
     var step = STEP.matcher(path);
     for (int at = 0; at < path.length(); at = step.end()) {
@@ -27,6 +42,7 @@ final class FieldPaths {
         throw new InvalidValue(malformed(path.substring(at)));
       }
       var name = step.group(1) != null ? step.group(1) : step.group(2).replaceAll("\\\\(['\\\\])", "$1");
+      steps.append(schema.has("properties") ? "." + name : "[" + name + "]");
       schema = schema.has("properties") ? schema.path("properties").path(name) : schema.path("additionalProperties");
       if (schema.isMissingNode()) {
         throw new InvalidValue("does not refer to a valid field");

@@ -29,7 +29,18 @@ public final class ObjectCheck {
    * @param old missing when the object is new
    */
   public List<FieldError> errors(JsonNode object, JsonNode old) {
-    var errors = new ArrayList<>(form.errors(object, old));
+    return withRules(form.errors(object, old), object, old);
+  }
+
+  /** For a write to the subresource, where errors without a field of their own name the status. */
+  public List<FieldError> statusErrors(JsonNode object, JsonNode old) {
+    return withRules(form.errors(object, old).stream()
+        .map(error -> error.path().equals("<nil>") ? new FieldError("status", error.reason(), error.body()) : error)
+        .toList(), object, old);
+  }
+
+  private List<FieldError> withRules(List<FieldError> ofStructure, JsonNode object, JsonNode old) {
+    var errors = new ArrayList<>(ofStructure);
     if (rules.isPresent()) {
       if (errors.stream().map(FieldError::reason).anyMatch(BLOCKING::contains)) {
         errors.add(FieldError.invalid("<nil>", "null", "some validation rules were not checked because the object was"

@@ -130,7 +130,7 @@ public final class ObjectRules {
   }
 
   private static FieldError error(String path, JsonNode schema, JsonNode rule, String message) {
-    var place = path + rule.path("fieldPath").asText();
+    var place = FieldPaths.inError(path, rule.path("fieldPath").asText(), schema);
     return switch (rule.path("reason").asText()) {
       case "FieldValueForbidden" -> FieldError.forbidden(place, message);
       case "FieldValueRequired" -> FieldError.required(place, message);
@@ -164,7 +164,6 @@ public final class ObjectRules {
 
   /** Kubernetes shows the type, as values may be large. */
   private static FieldError invalid(String path, JsonNode schema, String message) {
-    return FieldError.invalid(path.isEmpty() ? "<nil>" : path.replaceFirst("^\\.", ""),
-        schema.path("type").asText("object"), message);
+    return FieldError.invalid(path.isEmpty() ? "<nil>" : path, schema.path("type").asText("object"), message);
   }
 }

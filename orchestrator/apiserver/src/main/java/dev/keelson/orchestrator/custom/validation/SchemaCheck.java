@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Validates values against one schema. Immutable except for cached patterns; any thread. */
@@ -28,7 +29,32 @@ public final class SchemaCheck {
    * @param old missing when the object is new
    */
   public List<FieldError> errors(JsonNode object, JsonNode old) {
-    return errors("", object, old, schema);
+    var errors = errors("", object, old, schema);
+    extensions("", object, old, schema, errors);
+    return errors;
+  }
+
+  /** Checks list types and embedded resources. Their errors name the key of a map in brackets, unlike the others. */
+  private void extensions(String path, JsonNode value, JsonNode old, JsonNode schema, List<FieldError> errors) {
+    if (!value.isContainerNode() || !schema.isObject() || errors.size() >= FieldError.REPORTED_MAX
+        || Trees.same(value, old)) {
+      return;
+    }
+    var prefix = path.isEmpty() ? "" : path + ".";
+    if (value.isArray()) {
+      Doubles.check(path, value, schema, errors);
+      for (int i = 0; i < value.size(); i++) {
+        var before = ObjectRules.counterpart(value.get(i), old, schema);
+        extensions(path + "[" + i + "]", value.get(i), before, schema.path("items"), errors);
+      }
+    } else if (schema.path("x-kubernetes-embedded-resource").asBoolean()) {
+      Embedded.check(prefix, value, errors, release);
+    }
+    value.forEachEntry((name, member) -> {
+      var property = schema.path("properties").path(name);
+      extensions(property.isObject() ? prefix + name : path + "[" + name + "]", member, old.path(name),
+          property.isObject() ? property : schema.path("additionalProperties"), errors);
+    });
   }
 
   /** Of an alternative, which is tried on the whole value. */
@@ -38,21 +64,25 @@ public final class SchemaCheck {
 
   private List<FieldError> errors(String path, JsonNode value, JsonNode old, JsonNode schema) {
     var errors = new ArrayList<FieldError>();
-    if ((value.isNull() && schema.path("nullable").asBoolean()) || Trees.same(value, old)) {
+    if (Trees.same(value, old)) {
       return errors;
     }
-    Types.mismatch(path, value, schema).ifPresent(errors::add);
+    if (!value.isNull() || !schema.path("nullable").asBoolean()) {
+      Types.mismatch(path, value, schema).ifPresent(errors::add);
+    }
     if (schema.has("enum") && schema.path("enum").valueStream().noneMatch(allowed -> Types.same(allowed, value))) {
       errors.add(Wording.notSupported(path, value, schema.path("enum")));
     }
     switch (value.getNodeType()) {
       case STRING -> texts.check(path, value.textValue(), schema, errors);
-      case NUMBER -> Amounts.check(path, value, schema, errors);
+      case NUMBER -> Amounts.check(path, value, schema, errors, release);
       case OBJECT -> members(path, value, old, schema, errors);
       case ARRAY -> items(path, value, old, schema, errors);
       case BOOLEAN, NULL, MISSING, POJO, BINARY -> { }
     }
-    alternatives(path, value, schema, errors);
+    if (!value.isNull()) {
+      alternatives(path, value, schema, errors);
+    }
     return errors;
   }
 
@@ -63,9 +93,6 @@ public final class SchemaCheck {
       if (!object.has(name.asText())) {
         errors.add(FieldError.required(prefix + name.asText(), ""));
       }
-    }
-    if (schema.path("x-kubernetes-embedded-resource").asBoolean()) {
-      Embedded.check(prefix, object, errors, release);
     }
     var properties = schema.path("properties");
     var others = schema.path("additionalProperties");
@@ -80,7 +107,6 @@ public final class SchemaCheck {
 
   private void items(String path, JsonNode list, JsonNode old, JsonNode schema, List<FieldError> errors) {
     Sizes.items(path, list.size(), schema, errors);
-    Doubles.check(path, list, schema, errors);
     var inner = schema.path("items");
     for (int i = 0; inner.isObject() && i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var before = ObjectRules.counterpart(list.get(i), old, schema);
@@ -93,10 +119,14 @@ public final class SchemaCheck {
       anyOf(path, value, schema.path("anyOf"), errors);
     }
     if (schema.has("oneOf")) {
-      long valid = schema.path("oneOf").valueStream().filter(each -> errors(path, value, each).isEmpty()).count();
+      var tried = schema.path("oneOf").valueStream().map(each -> errors(path, value, each)).toList();
+      long valid = tried.stream().filter(List::isEmpty).count();
       if (valid != 1) {
         errors.add(Wording.whole(path, "must validate one and only one schema (oneOf). "
             + (valid == 0 ? "Found none valid" : "Found " + valid + " valid alternatives")));
+      }
+      if (valid == 0) {
+        errors.addAll(closest(tried));
       }
     }
     if (schema.has("allOf")) {
@@ -111,17 +141,20 @@ public final class SchemaCheck {
     }
   }
 
-  /** Reports the alternative with the fewest errors, which was most likely meant. */
   private void anyOf(String path, JsonNode value, JsonNode schemas, List<FieldError> errors) {
-    var best = List.<FieldError>of();
+    var tried = new ArrayList<List<FieldError>>();
     for (var schema : schemas) {
-      var wrong = errors(path, value, schema);
-      if (wrong.isEmpty()) {
+      tried.add(errors(path, value, schema));
+      if (tried.getLast().isEmpty()) {
         return;
       }
-      best = best.isEmpty() || wrong.size() < best.size() ? wrong : best;
     }
     errors.add(Wording.whole(path, "must validate at least one schema (anyOf)"));
-    errors.addAll(best);
+    errors.addAll(closest(tried));
+  }
+
+  /** The alternative with the fewest errors was most likely meant. */
+  private static List<FieldError> closest(List<List<FieldError>> alternatives) {
+    return alternatives.stream().min(Comparator.comparingInt(List::size)).orElse(List.of());
   }
 }

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,53 @@ final class ObjectCheckTest {
   void an_integer_is_exact_in_64_bits(String number, boolean valid) {
     assertEquals(valid ? "" : "a", fields("{type: integer}", number));
     assertEquals(valid ? "" : "a", fields("{x-kubernetes-int-or-string: true}", number));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      duration     | 7d                               | 1y
+      date-time    | 2020-01-02t03:04:05z             | 2020-01-02T03:04Z
+      byte         | YQ==                             | YQ
+      email        | A <a@example.com>                | a..b@example.com
+      hostname     | é.example                        | 192.0.2.1
+      ipv6         | ::ffff:192.0.2.1                 | 192.0.2.1
+      mac          | 0200.0000.000a                   | 02:00-00:00:00:0a
+      uuid4        | aaaaaaaaaaaa4aaa9aaaaaaaaaaaaaaa | aaaaaaaaaaaa3aaa9aaaaaaaaaaaaaaa
+      isbn10       | 080442957X                       | 0804429571
+      isbn13       | 978-0321751041                   | 978-0321751042
+      creditcard   | 5555 5555 5555 4444              | 5555 5555 5555 4445
+      rgbcolor     | rgb(0, 10, 255)                  | rgb(0, 10, 256)
+      """)
+  void a_format_accepts_what_kubernetes_accepts(String format, String valid, String invalid) {
+    var schema = "{type: string, format: " + format + "}";
+    assertEquals("", fields(schema, "'" + valid + "'"));
+    assertEquals("a", fields(schema, "'" + invalid + "'"));
+  }
+
+  @Test
+  void a_long_text_does_not_overflow_the_stack() {
+    assertEquals("a", fields("{type: string, format: email}", "'" + "a.".repeat(500_000) + "'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      type: string, format: duration     | self == duration('48h') | '2d'
+      type: integer                      | self % 2 == 0           | 2.0
+      properties: {b: {nullable: true}}  | !has(self.b)            | {b: null}
+      """)
+  void a_rule_sees_values_as_the_schema_describes_them(String schema, String rule, String value) {
+    assertEquals("", fields("{" + schema + ", x-kubernetes-validations: [{rule: \"" + rule + "\"}]}", value));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      {type: string, nullable: true, enum: [b]}              | null           | a
+      {type: string, nullable: true, enum: [b, null]}        | null           | ``
+      {additionalProperties: {x-kubernetes-list-type: set}}  | {b: [1, 1, 1]} | a[b][1]
+      {additionalProperties: {}, x-kubernetes-validations: [{rule: 'false', fieldPath: .b}]} | {} | a.[b]
+      """)
+  void errors_name_their_fields(String schema, String value, String fields) {
+    assertEquals(fields, fields(schema, value));
   }
 
   /** The fields that the errors name, for an object with one field. */
