@@ -50,6 +50,9 @@ final class FieldAccounts implements Ownership {
       case "ephemeralcontainers" -> release.atLeast(Release.V1_33) ? FieldSet.EMPTY : STATUS;
       default -> STATUS;
     };
+    if (resource.isCustom() && release.atLeast(Release.V1_33)) {
+      return ignored; // as in Kubernetes, the writer of a status manages the metadata that it sends
+    }
     if (resource.qualified().equals("certificatesigningrequests.certificates.k8s.io")) {
       ignored = ignored.union(switch (subresource) {
         case "status" -> FieldSet.names("status", "conditions");

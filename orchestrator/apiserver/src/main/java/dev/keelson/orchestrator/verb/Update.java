@@ -187,8 +187,9 @@ public final class Update {
     if (exact && subresource.isEmpty()) {
       OwnerReferences.deduplicate(object, desired.patched(), write.warnings());
     }
-    // As in Kubernetes, the manager then also owns the changes to the spec that this subresource discards.
-    boolean early = subresource.equals("ephemeralcontainers") && exact;
+    // As in Kubernetes, the manager then also owns the changes that this subresource discards.
+    boolean early = exact
+        && (subresource.equals("ephemeralcontainers") || (subresource.equals("status") && resource.isCustom()));
     if (!desired.accounted() && early) {
       write.account(kinds, ownership, Optional.of(old), object);
     }

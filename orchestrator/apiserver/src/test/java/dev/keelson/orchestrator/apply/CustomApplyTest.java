@@ -58,4 +58,16 @@ final class CustomApplyTest {
     var pod = new ManagedObject("v1", "Pod", Release.LATEST).apply("a", emptied.replace("{}", "{defaultMode: 1}"));
     assertEquals(ManagedObject.json(emptied), pod.apply("a", emptied).content());
   }
+
+  @Test
+  void an_atomic_free_form_object_is_replaced_as_a_whole() {
+    thing.apply("a", "{whole: {a: 1}}").force("b", "{whole: {b: 1}}");
+    assertEquals(ManagedObject.json("{whole: {b: 1}}"), thing.content());
+  }
+
+  @Test
+  void the_members_of_an_object_that_a_scalar_replaces_lose_their_manager() {
+    thing.apply("a", "{free: {a: {b: 1}}}").force("b", "{free: {a: 1}}");
+    assertEquals("[b:A@00{f:free:{f:a:}}]", thing.managers());
+  }
 }

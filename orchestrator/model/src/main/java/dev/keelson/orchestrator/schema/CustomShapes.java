@@ -39,8 +39,8 @@ public final class CustomShapes {
       }
       fields.put("metadata", field("metadata", metadata, false, Optional.empty()));
     }
-    var struct = new StructShape(
-        groupVersion, name, isAtomic(schema), isOpen(schema) ? Origin.OPEN_SCHEMA : Origin.SCHEMA);
+    boolean open = isOpen(schema) || schema.path("additionalProperties").asBoolean();
+    var struct = new StructShape(groupVersion, name, isAtomic(schema), open ? Origin.OPEN_SCHEMA : Origin.SCHEMA);
     fields.values().forEach(field -> struct.add(field, ""));
     return struct;
   }
@@ -63,7 +63,8 @@ public final class CustomShapes {
     return switch (schema.path("type").asText()) {
       case "object" -> object(name, schema);
       case "array" -> list(name, schema);
-      case "string" -> ScalarShape.STRING;
+      // Server-side apply takes any scalar for a string with a format, as for a quantity, and leaves it to validation.
+      case "string" -> schema.path("format").asText().matches("|byte") ? ScalarShape.STRING : ScalarShape.QUANTITY;
       case "boolean" -> ScalarShape.BOOL;
       case "integer" -> ScalarShape.INT64;
       case "number" -> ScalarShape.DOUBLE;
@@ -76,9 +77,7 @@ public final class CustomShapes {
     if (values.isObject()) {
       return new MapShape(shape(name, values), isAtomic(schema));
     }
-    var resource = schema.path("x-kubernetes-embedded-resource").asBoolean();
-    var free = isOpen(schema) || values.asBoolean();
-    return free && !resource && schema.path("properties").isEmpty() ? AnyShape.ANY : struct(name, schema, resource);
+    return struct(name, schema, schema.path("x-kubernetes-embedded-resource").asBoolean());
   }
 
   private ListShape list(String name, JsonNode schema) {

@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.apply.fieldpath;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import dev.keelson.gotext.JsonEscapes;
+import dev.keelson.orchestrator.codec.Numbers;
 import java.util.List;
 
 /** Values in path elements: a canonical form for numbers, and a total order. */
@@ -15,12 +17,15 @@ public final class Scalars {
       return value;
     }
     var whole = value.isIntegralNumber() ? value.canConvertToLong() : value.canConvertToExactIntegral()
-        && value.canConvertToLong();
-    return whole ? LongNode.valueOf(value.longValue()) : value;
+        && Math.abs(value.doubleValue()) < 0x1p63;
+    return whole ? LongNode.valueOf(value.longValue()) : DoubleNode.valueOf(value.doubleValue());
   }
 
   /** As JSON. */
   static String text(JsonNode value) {
+    if (value.isDouble() && Double.isFinite(value.doubleValue())) {
+      return Numbers.text(value.doubleValue()).replaceFirst("e-(\\d)$", "e-0$1");
+    }
     return value.isTextual() ? quoted(value.textValue()) : value.isLong() ? value.asText() : value.toString();
   }
 

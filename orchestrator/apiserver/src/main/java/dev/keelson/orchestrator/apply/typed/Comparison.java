@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet.Entry;
 import dev.keelson.orchestrator.apply.fieldpath.PathElement;
+import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.ListShape;
 import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.value.Trees;
@@ -71,6 +72,15 @@ public final class Comparison {
   }
 
   private void at(PathElement element, JsonNode old, JsonNode now, FieldType type) {
+    if (type.shape() instanceof AnyShape && !type.atomic() && old.isObject() != now.isObject()
+        && !type.isMap(old, now)) {
+      // An object replaces another type, or the reverse, so its members are added or removed as well.
+      var inner = new Comparison();
+      inner.members(old, now, type);
+      add(written, element, true, FieldSet.of(inner.written));
+      add(removed, element, false, FieldSet.of(inner.removed));
+      return;
+    }
     if (isLeaf(old, now, type)) {
       leaf(element, old, now);
       return;

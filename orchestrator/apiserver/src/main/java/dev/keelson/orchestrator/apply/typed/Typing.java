@@ -17,12 +17,17 @@ import java.util.Optional;
 /** Checks that an object matches its schema before its fields get managers (structured-merge-diff's AsTyped). */
 public final class Typing {
   private final List<String> errors = new ArrayList<>();
+  private final boolean custom;
+  /** The number of objects around the current value that preserve unknown fields. */
+  private int openLevels;
 
-  private Typing() {}
+  private Typing(boolean custom) {
+    this.custom = custom;
+  }
 
   /** In Kubernetes' words; empty when all is well. */
   public static String errors(JsonNode object, Shape shape) {
-    var typing = new Typing();
+    var typing = new Typing(shape instanceof StructShape struct && struct.isCustom());
     typing.check("", object, shape);
     return switch (typing.errors.size()) {
       case 0 -> "";
@@ -48,16 +53,20 @@ public final class Typing {
     if (!isMap(path, value)) {
       return;
     }
+    openLevels += struct.isOpen() ? 1 : 0;
+    // There, Kubernetes accepts undeclared fields, and prunes them afterwards.
+    boolean lenient = struct.isCustom() && (openLevels > 0 || struct.fields().isEmpty());
     for (var member : value.properties()) {
       var inner = path + "." + member.getKey();
       struct.field(member.getKey()).ifPresentOrElse(
           field -> check(inner, member.getValue(), field.shape()),
           () -> {
-            if (!struct.isOpen()) {
+            if (!lenient) {
               add(inner, "field not declared in schema");
             }
           });
     }
+    openLevels -= struct.isOpen() ? 1 : 0;
   }
 
   private void values(String path, JsonNode value, MapShape map) {
@@ -101,7 +110,8 @@ public final class Typing {
       case STRING, BYTES, TIME, MICRO_TIME, DURATION -> value.isTextual();
       case BOOL -> value.isBoolean();
       case INT32, INT64, DOUBLE -> value.isNumber();
-      case QUANTITY, INT_OR_STRING -> value.isValueNode();
+      case QUANTITY -> value.isValueNode();
+      case INT_OR_STRING -> custom || value.isValueNode();
     };
     if (!fits) {
       add(path, expected(scalar, value));

@@ -75,8 +75,11 @@ public final class Applies {
     if (!Metadata.of(desired).path("managedFields").isEmpty()) {
       throw Refusals.badRequest("metadata.managedFields must be nil");
     }
-    refuseUndeclared(served, desired, decoded);
-    Problems.reportProblems(call, decoded, validation,
+    if (!served.resource().isCustom()) {
+      refuseUndeclared(served, desired, decoded);
+    }
+    var repeated = decoded.problems().stream().filter(UNKNOWN.asMatchPredicate().negate()).toList();
+    Problems.reportProblems(call, new Decoded(decoded.object(), repeated), validation,
         text -> Refusals.badRequest("error strict decoding YAML: " + text));
     if (call.release().atLeast(Release.V1_33)) {
       RequiredKeys.fill(desired, served.resource().shape());
