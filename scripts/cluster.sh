@@ -136,7 +136,7 @@ cluster_down() {
 
 wipe() {
   rm -rf "${run:?}"/{m,node}[123]{,.etcd,.log,.pid,.kubeconfig} "${run:?}"/{registry,forwarder,hollow}.* \
-    "${run:?}"/{store-admins,store-admins.sock} \
+    "${run:?}"/{store-admins,store-admins.sock,peer-tls} \
     "${run:?}"/{pki,images,join,node.sh,node-bin,lab.kubeconfig,contexts,network,port-base,up.conf,.lock,.draft,.stopping,.wiping}
   rmdir "$run" 2>/dev/null || true
   say "removed the cluster's data"

@@ -64,7 +64,8 @@ public final class DownPlan {
   public static List<Step> wipe(Layout layout) {
     var data = Stream.of(Running.NODES.stream(),
         Running.MEMBERS.stream().flatMap(member -> Stream.of(member + ".etcd", member + ".kubeconfig")),
-        processes().map(process -> process + ".log"), Stream.of(Layout.STORE_ADMINS, Layout.STORE_ADMINS_SOCKET),
+        processes().map(process -> process + ".log"),
+        Stream.of(Layout.STORE_ADMINS, Layout.STORE_ADMINS_SOCKET, Layout.PEER_TLS),
         Stream.of("pki", "images", "join", "join.new", "node.sh", "registry.key", "registry.yml", "forwarder.conf",
             "node-bin", "lab.kubeconfig", "contexts", ".draft", "network", "port-base", "up.conf", WIPING))
         .flatMap(names -> names);

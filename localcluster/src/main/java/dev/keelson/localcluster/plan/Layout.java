@@ -22,6 +22,8 @@ public record Layout(Path directory, Settings settings) {
   public static final String STORE_ADMINS = "store-admins";
   /** Used relative to the cluster's directory, whose path may be too long for a socket. */
   public static final String STORE_ADMINS_SOCKET = "store-admins.sock";
+  /** Marks that the members without containers use TLS between them. Those of earlier releases cannot change to it. */
+  static final String PEER_TLS = "peer-tls";
 
   /** The process that forwards ports and serves the registry proxy; also the name of its pid file and log. */
   public static final String FORWARDER = "forwarder";

@@ -81,8 +81,8 @@ final class Services {
   }
 
   /** A member on the machine's loopback, without a node around it. */
-  static List<String> bareMember(Layout layout, Host host, int index) {
-    Function<Integer, String> peer = i -> "http://127.0.0.1:" + layout.peerPort(i);
+  static List<String> bareMember(Layout layout, Host host, int index, boolean peerTls) {
+    Function<Integer, String> peer = i -> (peerTls ? "https" : "http") + "://127.0.0.1:" + layout.peerPort(i);
     return List.of("sh", "-c", "export \"$0\" && exec \"$@\"", // env would misread a program whose path has a "="
         Administrators.FILE_VARIABLE + "=" + layout.file(Layout.STORE_ADMINS),
         host.product().program(), "server", "--name", Layout.member(index),

@@ -68,8 +68,13 @@ public record UpPlan(Layout layout, Host host) {
           : "starting " + absent.size() + " of three " + noun + "s ..."));
     }
     if (!layout.hasContainers()) {
+      boolean peerTls = running.files().contains(Layout.PEER_TLS)
+          || Running.MEMBERS.stream().noneMatch(member -> running.files().contains(member + ".etcd"));
+      if (peerTls) {
+        steps.add(Write.readable(layout.file(Layout.PEER_TLS), ""));
+      }
       absent.forEach(i -> steps.add(
-          new Start(Layout.member(i), Services.bareMember(layout, host, i), Optional.empty())));
+          new Start(Layout.member(i), Services.bareMember(layout, host, i, peerTls), Optional.empty())));
       return steps;
     }
     steps.addAll(networks(running));

@@ -167,4 +167,17 @@ final class UpPlanTest {
           Running.NODES.stream().map(node -> written(node + file, steps).text()).toList());
     }
   }
+
+  @Test
+  void members_without_containers_use_tls_unless_they_began_without_it() {
+    var plan = plan(Map.of(Setting.CONTAINERS, "false"));
+    var marker = written("peer-tls", plan.start(NOTHING, SECRETS)).file();
+    assertTrue(all(Step.Delete.class, DownPlan.wipe(plan.layout())).getFirst().paths().contains(marker));
+    Map.of(Set.of("up.conf"), "https", Set.of("m2.etcd", "peer-tls"), "https", Set.of("m2.etcd"), "http")
+        .forEach((files, scheme) -> {
+          var steps = plan.start(new Running(Set.of(), Set.of(), false, files), SECRETS);
+          var line = String.join(" ", all(Step.Start.class, steps).getFirst().command());
+          assertTrue(line.contains(" --listen-peer-urls " + scheme + "://"), line);
+        });
+  }
 }
