@@ -9,13 +9,20 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes files atomically and durably. The caller must hold the directory's lock. */
+/** Writes files atomically and durably. Several writers of one file need the directory's lock. */
 public final class WholeFile {
   private WholeFile() {}
 
   /** For the owner's eyes only, from its first byte on. */
   public static void writeSecret(Path file, String text) throws IOException {
     write(file, text, "rw-------");
+  }
+
+  /** Takes the lock, for a file in a certificate directory, which servers may share. */
+  public static void writeSharedSecret(Path file, String text) throws IOException {
+    try (var _ = DirectoryLock.take(file.toAbsolutePath().resolveSibling(""))) {
+      writeSecret(file, text);
+    }
   }
 
   static void writePublic(Path file, String text) throws IOException {

@@ -69,9 +69,9 @@ public record JoinToken(String id, String secret, Optional<String> key) {
         file + " does not contain a token: delete the file, and run \"keelson token\" for a new token")));
   }
 
-  /** Writes the token atomically, with mode 600. The directory must exist. */
+  /** Writes the token atomically, with mode 600. */
   public void write(Path file) throws IOException {
-    WholeFile.writeSecret(file, text() + "\n");
+    WholeFile.writeSharedSecret(file, text() + "\n");
   }
 
   public boolean isForServers() {
