@@ -62,7 +62,7 @@ public final class StructuralDefaults {
     }
     var values = schema.path("additionalProperties");
     if (values.isObject()) {
-      if (dropsNulls && !values.has("default")) {
+      if (dropsNull(values) && !values.has("default")) {
         object.removeIf(value -> isNoValue(value, values));
       }
       for (var member : object.properties()) {
@@ -81,7 +81,7 @@ public final class StructuralDefaults {
     if (lacking && !initial.isMissingNode()) {
       added += name.length();
       object.set(name, copy(initial));
-    } else if (lacking && dropsNulls) {
+    } else if (lacking && dropsNull(schema)) {
       object.remove(name);
     }
     visit(object.path(name), schema);
@@ -94,6 +94,11 @@ public final class StructuralDefaults {
       }
       visit(list.get(i), schema);
     }
+  }
+
+  /** Validation does not refuse a null where the schema has no type. */
+  private boolean dropsNull(JsonNode schema) {
+    return dropsNulls || !(schema.has("type") || schema.path("x-kubernetes-int-or-string").asBoolean());
   }
 
   private static boolean isNoValue(JsonNode value, JsonNode schema) {
