@@ -46,11 +46,23 @@ final class Path {
 
   /** As strict errors write it: {@code spec.containers[0].image}. */
   String text() {
+    return text(0);
+  }
+
+  /** Of an unknown field of a Go struct. In a custom resource that is metadata, whose path has keys in brackets. */
+  String ofUnknownGoField() {
+    var root = structs[0];
+    return text(root != null && root.isCustom() ? levels - 1 : 0);
+  }
+
+  private String text(int bracketedLevels) {
     var text = new StringBuilder();
     for (var level = 0; level < levels; level++) {
       var name = names[level];
       if (name == null) {
         text.append('[').append(items[level]).append(']');
+      } else if (level < bracketedLevels && structs[level] == null) {
+        text.append('[').append(name).append(']');
       } else {
         text.append(level > 0 ? "." : "").append(name);
       }

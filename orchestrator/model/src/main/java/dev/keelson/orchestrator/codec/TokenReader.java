@@ -94,13 +94,17 @@ final class TokenReader {
         && Unions.holdsBoolean(struct.goType(position))) {
       findings.error("boolean or JSON schema expected");
     }
+    if (shape instanceof AnyShape && token.isScalarValue() && Unions.holdsSchema(struct.goType(position))
+        && !Unions.holdsBoolean(struct.goType(position))) {
+      return MissingNode.getInstance(); // Go ignores what is neither a schema nor a list
+    }
     return value(shape, struct, position, 0);
   }
 
   private void unknown(String name) throws IOException {
     if (unions == 0) {
       path.key(name);
-      findings.unknown(path.text());
+      findings.unknown(path.ofUnknownGoField());
       path.leave();
     }
     tokens.skipChildren();
