@@ -51,6 +51,7 @@ final class BindingEndpoint implements Endpoint {
       throw Refusals.badRequest("name is required");
     }
     admission.create(call, served, Metadata.name(binding), binding, options);
+    Binding.check(binding);
     var now = Times.seconds(clock.instant());
     var subject = new Subject(pods.decided(), "binding", call.target().namespace(), Metadata.name(binding));
     var owner = new Owner(options.manager(), pods.resource().version().toString(), "binding");

@@ -10,9 +10,9 @@ import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.CodecBodies;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
+import dev.keelson.orchestrator.endpoint.write.Patches;
 import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.schema.StructShape;
@@ -78,7 +78,9 @@ final class ScaleEndpoint {
     var document = Codec.parse(call.http().body(), Format.JSON).root();
     change(call, served, "PatchOptions", old -> {
       var patched = type.apply(old, document, target.shape());
-      return codec.decode(patched, target).object();
+      var scale = Patches.decoded(codec, patched, target).object();
+      Writer.checkPlace(call, served, scale);
+      return scale;
     });
   }
 
@@ -92,6 +94,7 @@ final class ScaleEndpoint {
     Change change = old -> {
       var before = shown(served, old.orElseThrow().deepCopy());
       var scale = codec.decode(PatchType.MERGE.apply(before.deepCopy(), document, target.shape()), target).object();
+      Writer.checkPlace(call, served, scale);
       admission.update(call, served, scale, before, options);
       if (!document.path("spec").hasNonNull("replicas")) {
         return new Desired(old.get(), true);
@@ -103,6 +106,7 @@ final class ScaleEndpoint {
       paths(served).ifPresentOrElse(
           paths -> paths.scale(outline, replicas), () -> outline.putObject("spec").put("replicas", replicas));
       var merged = ownership.apply(served.decided(), old, outline, write.manager(), call.query().flag("force"));
+      Scale.check(scale, served.resource().namespaced(), call.release());
       var object = applied(served, old.get(), scale);
       Metadata.keep(object, merged, "managedFields");
       return new Desired(object, true);
@@ -116,9 +120,7 @@ final class ScaleEndpoint {
     var write = Writer.write(call, served, options);
     Change change = old -> {
       var scale = scaling.apply(shown(served, old.orElseThrow().deepCopy()));
-      if (call.release().atLeast(Release.V1_33)) {
-        Scale.checkPrefix(scale);
-      }
+      Scale.check(scale, served.resource().namespaced(), call.release());
       admission.update(call, served, scale, shown(served, old.get().deepCopy()), options);
       return new Desired(applied(served, old.get(), scale), false);
     };

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.value.Trees;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Assigns a pod to a node (registry/core/pod's BindingREST). */
@@ -17,12 +18,11 @@ public final class Binding {
    * The pod, bound. It shares its unchanged parts with the argument.
    *
    * @param now RFC 3339, for the condition
-   * @throws dev.keelson.orchestrator.status.Refusal 409 when the pod is bound or ends, 422 when the binding has no node
+   * @throws dev.keelson.orchestrator.status.Refusal 409 when the pod is bound or ends
    */
   public static ObjectNode applied(ObjectNode pod, ObjectNode binding, String now) {
     var name = pod.path("metadata").path("name").asText("");
     var node = binding.path("target").path("name").asText("");
-    check(binding, name, node);
     var assigned = Metadata.shallowCopy(pod);
     named(assigned, binding);
     if (!assigned.path("metadata").equals(pod.path("metadata"))) {
@@ -62,14 +62,18 @@ public final class Binding {
     }
   }
 
-  private static void check(ObjectNode binding, String name, String node) {
+  /** Refuses a binding that names no node. */
+  public static void check(ObjectNode binding) {
+    var errors = new ArrayList<FieldError>();
     var kind = binding.path("target").path("kind").asText("");
     if (!kind.isEmpty() && !kind.equals("Node")) {
-      throw Refusals.invalid("", "Binding", name,
-          List.of(FieldError.notSupported("target.kind", kind, List.of("Node", "<empty>"))));
+      errors.add(FieldError.notSupported("target.kind", kind, List.of("Node", "<empty>")));
     }
-    if (node.isEmpty()) {
-      throw Refusals.invalid("", "Binding", name, List.of(FieldError.required("target.name", "")));
+    if (binding.path("target").path("name").asText("").isEmpty()) {
+      errors.add(FieldError.required("target.name", ""));
+    }
+    if (!errors.isEmpty()) {
+      throw Refusals.invalid("", "Binding", Metadata.name(binding), errors);
     }
   }
 

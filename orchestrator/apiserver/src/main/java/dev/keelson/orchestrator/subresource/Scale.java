@@ -3,10 +3,13 @@ package dev.keelson.orchestrator.subresource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.Rules;
+import dev.keelson.orchestrator.rules.check.KindRules;
+import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.value.NameRule;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 
@@ -48,13 +51,12 @@ public final class Scale {
     return scale;
   }
 
-  /** Refuses an invalid {@code generateName}, as Kubernetes does, although the field has no effect here. */
-  public static void checkPrefix(ObjectNode scale) {
-    var prefix = scale.path("metadata").path("generateName").asText("");
-    var problems = prefix.isEmpty() ? List.<String>of() : NameRule.SUBDOMAIN.prefixProblems(prefix);
-    if (!problems.isEmpty()) {
-      throw Refusals.invalid("autoscaling", "Scale", scale.path("metadata").path("name").asText(""),
-          problems.stream().map(problem -> FieldError.invalid("metadata.generateName", prefix, problem)).toList());
+  /** Refuses invalid metadata too, as Kubernetes does, although it has no effect here. */
+  public static void check(ObjectNode scale, boolean namespaced, Release release) {
+    var rules = KindRules.of(value -> Values.notNegative(value.at("spec", "replicas")));
+    var errors = Rules.of(release).create(rules, namespaced, scale);
+    if (!errors.isEmpty() && release.atLeast(Release.V1_33)) {
+      throw Refusals.invalid("autoscaling", "Scale", scale.path("metadata").path("name").asText(""), errors);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Decoded;
 import dev.keelson.orchestrator.codec.Format;
+import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
@@ -44,7 +45,7 @@ public final class Patches {
       var quick = statusAlone ? status(type, served, document.root(), old.orElseThrow()) : Optional.<ObjectNode>empty();
       var object = quick.orElseGet(() -> {
         var patched = type.apply(served.fromStored(old.orElseThrow()), document.root(), served.resource().shape());
-        var decoded = decoded(patched, served);
+        var decoded = decoded(codec, patched, BodyReader.target(served.resource()));
         var repeated = document.problems().stream().map(text -> type == PatchType.JSON ? "json patch " + text : text);
         var problems = Stream.concat(repeated, decoded.problems().stream()).toList();
         Problems.reportProblems(call, new Decoded(decoded.object(), problems), validation, text ->
@@ -93,9 +94,9 @@ public final class Patches {
   }
 
   /** What a patch has made unreadable is the patch's fault, and not that of the request's form. */
-  private Decoded decoded(ObjectNode patched, Served served) {
+  public static Decoded decoded(Codec codec, ObjectNode patched, Target target) {
     try {
-      return codec.decode(patched, BodyReader.target(served.resource()));
+      return codec.decode(patched, target);
     } catch (Refusal unreadable) {
       throw unreadable.reason() == Reason.BAD_REQUEST
           ? Refusals.invalid("", "", "", List.of(FieldError.invalid("patch", patched.toString(), unreadable.text())))
