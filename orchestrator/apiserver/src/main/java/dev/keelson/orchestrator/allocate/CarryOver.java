@@ -92,6 +92,8 @@ public final class CarryOver {
     }
     if (old.wantsNodePorts() && !spec.wantsNodePorts()) {
       dropNodePorts(spec, old);
+    }
+    if (isExternal(old) && !isExternal(spec)) {
       dropUnchanged(spec, old, "externalTrafficPolicy");
     }
     if (old.wantsHealthPort() && !spec.wantsHealthPort()) {
@@ -104,6 +106,11 @@ public final class CarryOver {
     if (!old.isExternalName() && spec.isExternalName()) {
       dropUnchanged(spec, old, "internalTrafficPolicy");
     }
+  }
+
+  private static boolean isExternal(ServiceSpec spec) {
+    return spec.wantsNodePorts() || spec.isBalanced()
+        || (!spec.isExternalName() && !spec.value("externalIPs").isEmpty());
   }
 
   private static void dropNodePorts(ServiceSpec spec, ServiceSpec old) {

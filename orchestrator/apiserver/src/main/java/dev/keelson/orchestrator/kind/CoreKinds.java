@@ -102,7 +102,7 @@ final class CoreKinds {
       kind(CORE, "Service",
           withStatus(ServiceDefaults::service), NetworkRules.SERVICE,
           SelectableFields.of("spec.clusterIP", "spec.type"), NetworkColumns.SERVICE,
-          Strategy.create(CarryOver::normalize).and(FirstStatus::balanced).update(CarryOver::complete)));
+          Strategy.create(CarryOver::normalize).and(FirstStatus::balanced).update(NetworkStrategies::service)));
 
   private CoreKinds() {}
 }

@@ -208,7 +208,7 @@ final class EveryKind {
               .check(DefinitionCheck::errors)),
       kind("apiregistration.k8s.io", "APIService",
           withStatus(ClusterDefaults::apiService), AccessRules.API_SERVICE.withAnyFinalizers(),
-          NAMES, ExtensionColumns.API_SERVICE, Strategy.create(FirstStatus::empty)));
+          NAMES, ExtensionColumns.API_SERVICE, Strategy.create(FirstStatus::apiService)));
 
   /** They are answered, not stored. */
   private static final List<BuiltInKind> QUESTIONS = List.of(

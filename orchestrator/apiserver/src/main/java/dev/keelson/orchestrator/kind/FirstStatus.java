@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.release.Release;
 
 /** The initial status of new objects. */
-final class FirstStatus {
+public final class FirstStatus {
   private FirstStatus() {}
 
   static void pod(ObjectNode pod) {
@@ -50,6 +50,16 @@ final class FirstStatus {
 
   static void disruptionBudget(ObjectNode budget) {
     empty(budget).put("disruptionsAllowed", 0).put("currentHealthy", 0).put("desiredHealthy", 0).put("expectedPods", 0);
+  }
+
+  /** One that the server itself serves is available at once. */
+  public static void apiService(ObjectNode service) {
+    var status = empty(service);
+    if (!service.path("spec").hasNonNull("service")) {
+      status.putArray("conditions").addObject().put("type", "Available").put("status", "True")
+          .put("lastTransitionTime", service.path("metadata").path("creationTimestamp").asText())
+          .put("reason", "Local").put("message", "Local APIServices are always available");
+    }
   }
 
   static void attachment(ObjectNode attachment) {

@@ -2,12 +2,13 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.allocate.CarryOver;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
-/** The changes to EndpointSlices, NetworkPolicies and IngressClasses that depend on the release. */
+/** The changes that the server makes to Services, EndpointSlices, NetworkPolicies and IngressClasses. */
 final class NetworkStrategies {
   private NetworkStrategies() {}
 
@@ -21,6 +22,14 @@ final class NetworkStrategies {
         // Kubernetes counts the change before it drops the field.
         Metadata.of(slice).put("generation", Metadata.generation(old) + 1);
       }
+    }
+  }
+
+  /** A Service that is no longer of type LoadBalancer loses the addresses of its load balancer. */
+  static void service(ObjectNode service, ObjectNode old) {
+    CarryOver.complete(service, old);
+    if (!service.at("/spec/type").asText().equals("LoadBalancer")) {
+      FirstStatus.balanced(service);
     }
   }
 

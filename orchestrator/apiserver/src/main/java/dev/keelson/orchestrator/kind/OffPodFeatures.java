@@ -107,7 +107,8 @@ final class OffPodFeatures {
     for (var container : Containers.all(spec)) {
       var lifecycle = container.path("lifecycle");
       if (lifecycle.size() == 1 && lifecycle.has("stopSignal")
-          && Containers.all(old).stream().noneMatch(each -> each.has("lifecycle"))) {
+          && Containers.all(old).stream().noneMatch(each -> each.path("lifecycle").equals(container.objectNode())
+              || each.path("lifecycle").has("stopSignal"))) {
         container.remove("lifecycle");
       }
     }

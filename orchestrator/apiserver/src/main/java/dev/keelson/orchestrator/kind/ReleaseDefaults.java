@@ -53,10 +53,19 @@ final class ReleaseDefaults {
     return switch (kind) {
       case "Job" -> fields(spec, "completionMode", "podReplacementPolicy");
       case "PersistentVolume", "PersistentVolumeClaim" -> fields(spec, "volumeMode");
+      case "PriorityClass" -> fields(object, "preemptionPolicy");
+      case "Service" -> Stream.concat(fields(spec, "internalTrafficPolicy"),
+          object.at("/status/loadBalancer/ingress").valueStream().flatMap(ingress -> fields(ingress, "ipMode")));
+      case "HorizontalPodAutoscaler" ->
+          spec.path("behavior").valueStream().flatMap(rules -> fields(rules, "selectPolicy"));
+      case "CSIDriver" -> fields(spec, "fsGroupPolicy");
       case "StorageClass" -> fields(object, "volumeBindingMode");
       case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
-          object.path("webhooks").valueStream().flatMap(webhook -> fields(webhook, "matchPolicy", "failurePolicy"));
-      case "ValidatingAdmissionPolicy" -> fields(spec.path("matchConstraints"), "matchPolicy");
+          object.path("webhooks").valueStream()
+              .flatMap(webhook -> fields(webhook, "matchPolicy", "failurePolicy", "reinvocationPolicy"));
+      case "ValidatingAdmissionPolicy" ->
+          Stream.concat(fields(spec, "failurePolicy"), fields(spec.path("matchConstraints"), "matchPolicy"));
+      case "ValidatingAdmissionPolicyBinding" -> fields(spec.path("matchResources"), "matchPolicy");
       default -> Stream.empty();
     };
   }

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.warning.AddressWarnings;
 import dev.keelson.orchestrator.warning.Findings;
 import dev.keelson.orchestrator.warning.NetworkWarnings;
 import dev.keelson.orchestrator.warning.PodWarnings;
+import dev.keelson.orchestrator.warning.VolumeWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,16 +36,26 @@ final class Warnings {
       UnrecognizedFormats.warnings(object, old, release).forEach(warnings);
     }
     // Updates of pods are frequent, and seldom come from people.
-    if (old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old))) {
+    boolean newPods = old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old));
+    if (newPods) {
       PodTemplates.of(resource).ifPresent(template -> PodWarnings.find(template.apply(value), found));
     }
-    network(resource.kind(), value, old.isMissingNode(), found);
+    if (newPods || PodTemplates.of(resource).isEmpty()) {
+      network(resource.kind(), value, old.isMissingNode(), found);
+    }
     if (resource.kind().equals("Node") && !value.at("spec", "externalID").blank()) {
       found.add(value.at("spec", "externalID"), "this field is deprecated, and is unused by Kubernetes");
     }
     if (resource.kind().equals("PersistentVolumeClaim")) {
       Stream.of("requests", "limits")
           .forEach(list -> found.fractionalBytes(value.at("spec", "resources", list).key("storage")));
+    }
+    var history = value.at("spec", "revisionHistoryLimit");
+    if (resource.kind().equals("StatefulSet") && history.number() < 0) {
+      found.add(history, "a negative value retains all historical revisions; a value >= 0 is recommended");
+    }
+    if (resource.kind().equals("PersistentVolume")) {
+      VolumeWarnings.ofPersistentVolume(value.at("spec"), found);
     }
     var reclaim = value.at("spec", "persistentVolumeReclaimPolicy");
     if (reclaim.is("Recycle")) {
@@ -69,7 +80,7 @@ final class Warnings {
     } else if (isNew && kind.equals("Ingress")) {
       NetworkWarnings.ofNewIngress(object, found);
     }
-    if (!kind.equals("Service") && (isNew || !kind.equals("Pod"))) {
+    if (!kind.equals("Service")) {
       AddressWarnings.find(kind, object, found);
     }
   }

@@ -142,9 +142,9 @@ public final class Deletion {
 
   private static void check(Write write, DeleteOptions options, ObjectNode old) {
     var resource = write.resource();
-    if (Definitions.isOne(resource)) {
-      checkDefinition(resource, old, "UID", options.uid(), Metadata.uid(old));
-      checkDefinition(resource, old, "ResourceVersion", options.resourceVersion(), Metadata.resourceVersion(old));
+    if (Definitions.isOne(resource) || Namespaces.isOne(resource)) {
+      checkPrecondition(resource, old, "UID", options.uid(), Metadata.uid(old));
+      checkPrecondition(resource, old, "ResourceVersion", options.resourceVersion(), Metadata.resourceVersion(old));
     }
     if (options.uid().isPresent() && !options.uid().get().equals(Metadata.uid(old))) {
       throw Refusals.conflict(resource.group(), resource.kind(), Metadata.name(old),
@@ -159,8 +159,8 @@ public final class Deletion {
     }
   }
 
-  /** Kubernetes deletes CustomResourceDefinitions with code of their own, which has another message. */
-  private static void checkDefinition(
+  /** Kubernetes deletes CustomResourceDefinitions and namespaces with code of their own, which has another message. */
+  private static void checkPrecondition(
       Resource resource, ObjectNode old, String field, Optional<String> wanted, String is) {
     if (wanted.isPresent() && !wanted.get().equals(is)) {
       throw Refusals.conflict(resource.group(), resource.plural(), Metadata.name(old),

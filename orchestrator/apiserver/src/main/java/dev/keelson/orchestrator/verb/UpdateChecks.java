@@ -12,7 +12,6 @@ import java.util.List;
 /** The checks that apply to every update. */
 final class UpdateChecks {
   private static final String POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io";
-  private static final String GRACE = "deletionGracePeriodSeconds";
 
   private UpdateChecks() {}
 
@@ -56,11 +55,15 @@ final class UpdateChecks {
       Metadata.of(object).put("uid", uid);
       errors.add(FieldError.invalid("metadata.uid", uid, "field is immutable"));
     }
-    var grace = desired.path("metadata").path(GRACE);
-    if (grace.isNumber() && !Metadata.isDeleting(old) && !old.path("metadata").has(GRACE)
-        && write.subject().subresource().equals("status") && !write.resource().isCustom()) {
-      Metadata.of(object).set(GRACE, grace);
-      errors.add(FieldError.invalid("metadata." + GRACE, grace, "field is immutable"));
+    for (var field : List.of("deletionTimestamp", "deletionGracePeriodSeconds")) {
+      var value = desired.path("metadata").path(field);
+      // Kubernetes discards the deletionTimestamp where it discards the owners.
+      if (desired.path("metadata").hasNonNull(field) && !Metadata.isDeleting(old) && !old.path("metadata").has(field)
+          && write.subject().subresource().equals("status") && !write.resource().isCustom()
+          && (value.isNumber() || WritableMetadata.of(write.resource(), "status").contains("ownerReferences"))) {
+        Metadata.of(object).set(field, value);
+        errors.add(FieldError.invalid("metadata." + field, value, "field is immutable"));
+      }
     }
     return errors;
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Warnings about removed volume types, and about files of a volume that overwrite each other. */
-final class VolumeWarnings {
+public final class VolumeWarnings {
   private static final Map<String, String> DEPRECATED = Map.of(
       "gitRepo", "deprecated in v1.11, and disabled by default in v1.33+",
       "photonPersistentDisk", removed(11, 16),
@@ -49,6 +49,14 @@ final class VolumeWarnings {
 
   private static String removed(int deprecated, int gone) {
     return "deprecated in v1." + deprecated + ", non-functional in v1." + gone + "+";
+  }
+
+  public static void ofPersistentVolume(FieldValue spec, Findings found) {
+    DEPRECATED.forEach((type, text) -> {
+      if (spec.at(type).present() && !type.equals("flocker") && !type.equals("quobyte")) {
+        found.add(spec.at(type), text);
+      }
+    });
   }
 
   static void find(FieldValue volumes, Findings found) {

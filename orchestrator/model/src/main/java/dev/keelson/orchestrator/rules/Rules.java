@@ -26,7 +26,9 @@ import java.util.Set;
  */
 public final class Rules {
   /** Of these, an update validates {@code generateName} by the kind's own rule too. */
-  private static final Set<String> NAMES_RECHECKED = Set.of("ConfigMap", "ControllerRevision", "ReplicaSet", "Secret");
+  private static final Set<String> NAMES_RECHECKED =
+      Set.of("ConfigMap", "ControllerRevision", "ReplicaSet", "Secret", "VolumeAttributesClass",
+          "LimitRange", "ServiceAccount", "PersistentVolume", "PersistentVolumeClaim", "StorageClass", "Node");
 
   private final Release release;
   private final boolean lenient;

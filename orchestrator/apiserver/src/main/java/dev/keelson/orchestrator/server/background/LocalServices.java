@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.server.background;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.discovery.Priority;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
+import dev.keelson.orchestrator.kind.FirstStatus;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.GroupVersion;
@@ -61,16 +61,9 @@ public final class LocalServices {
     systemFields.identify(service);
     service.putObject("spec").put("group", version.group()).put("version", version.version())
         .put("groupPriorityMinimum", priority.group()).put("versionPriority", priority.version());
-    condition(service);
+    FirstStatus.apiService(service);
     if (objects.find("", name(version)).isEmpty()) {
       objects.create(service);
     }
-  }
-
-  private static void condition(ObjectNode service) {
-    service.putObject("status").putArray("conditions").addObject()
-        .put("type", "Available").put("status", "True")
-        .put("lastTransitionTime", service.path("metadata").path("creationTimestamp").asText())
-        .put("reason", "Local").put("message", "Local APIServices are always available");
   }
 }

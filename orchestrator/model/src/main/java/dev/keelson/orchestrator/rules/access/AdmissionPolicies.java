@@ -34,6 +34,8 @@ final class AdmissionPolicies {
       spec.at("variables").items().stream().map(variable -> variable.at("name"))
           .filter(name -> !name.blank() && !IDENTIFIER.matcher(name.text()).matches())
           .forEach(name -> name.invalid("must be a valid CEL identifier"));
+      spec.at("variables").items().stream().map(variable -> variable.at("name")).filter(FieldValue::blank)
+          .forEach(name -> name.required("name is not specified"));
     }
     var match = spec.at("matchConstraints");
     if (!match.present()) {

@@ -15,8 +15,13 @@ public final class SemanticEquality {
   private static final Set<String> EMPTY_IS_ABSENT = Set.of("annotations", "labels", "limits", "matchLabels",
       "metadata", "nodeSelector", "options", "overhead", "podAffinityTerm", "preference", "requests", "resources",
       "spec", "userAnnotations", "volumeAttributes");
-  private static final Set<String> OPTIONAL_TEXTS =
-      Set.of("hostnameOverride", "resourceClaimName", "resourceClaimTemplateName", "runtimeClassName");
+  private static final Set<String> OPTIONAL_TEXTS = Set.of("fsGroupChangePolicy", "gmsaCredentialSpec",
+      "gmsaCredentialSpecName", "hostnameOverride", "localhostProfile", "mountPropagation", "nodeAffinityPolicy",
+      "nodeTaintsPolicy", "procMount", "recursiveReadOnly", "resourceClaimName", "resourceClaimTemplateName",
+      "restartPolicy", "runAsUserName", "runtimeClassName", "seLinuxChangePolicy", "supplementalGroupsPolicy");
+  /** In these, an entry with an empty value differs from none. */
+  private static final Set<String> TEXT_MAPS =
+      Set.of("annotations", "labels", "matchLabels", "nodeSelector", "volumeAttributes");
 
   private SemanticEquality() {}
 
@@ -45,7 +50,8 @@ public final class SemanticEquality {
       return empty.test(left) && empty.test(right);
     }
     if (left.isObject() && right.isObject()) {
-      return names(left, right).stream().allMatch(name -> same(left.path(name), right.path(name), empty));
+      return names(left, right).stream().allMatch(name -> same(left.path(name), right.path(name), empty)
+          && (!TEXT_MAPS.contains(name) || sameKeys(left.path(name), right.path(name))));
     }
     if (left.isArray() && right.isArray()) {
       var alike = left.size() == right.size();
@@ -56,6 +62,10 @@ public final class SemanticEquality {
     }
     var numbers = left.isNumber() && right.isNumber();
     return numbers ? left.asDouble() == right.asDouble() : left.equals(right);
+  }
+
+  private static boolean sameKeys(JsonNode left, JsonNode right) {
+    return left.size() == right.size() && left.properties().stream().allMatch(entry -> right.has(entry.getKey()));
   }
 
   private static Set<String> names(JsonNode left, JsonNode right) {

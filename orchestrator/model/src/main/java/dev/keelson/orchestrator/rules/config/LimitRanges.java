@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.config;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.value.Labels;
@@ -66,8 +67,10 @@ final class LimitRanges {
   private static void order(FieldValue limit, String name) {
     var min = limit.at("min").key(name);
     var max = limit.at("max").key(name);
-    var initial = limit.at("default").key(name);
-    var request = limit.at("defaultRequest").key(name);
+    // For a pod, defaults are refused whatever their values.
+    var defaults = limit.at("type").is("Pod") ? limit.with(MissingNode.getInstance()) : limit;
+    var initial = defaults.at("default").key(name);
+    var request = defaults.at("defaultRequest").key(name);
     wrongWhenMore(min, max, min, "min value", "max value");
     wrongWhenMore(min, request, request, "min value", "default request value");
     wrongWhenMore(request, max, request, "default request value", "max value");

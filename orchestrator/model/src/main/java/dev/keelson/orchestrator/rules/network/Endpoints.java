@@ -64,13 +64,16 @@ final class Endpoints {
   }
 
   static void slice(FieldValue slice) {
-    var type = slice.at("addressType");
-    Values.oneOf(type, ADDRESS_TYPES);
+    slice(slice, slice.at("addressType").text());
+  }
+
+  private static void slice(FieldValue slice, String type) {
+    Values.oneOf(slice.at("addressType"), ADDRESS_TYPES);
     var endpoints = slice.at("endpoints");
     if (endpoints.size() > ENDPOINTS_MAX) {
       endpoints.tooMany(ENDPOINTS_MAX);
     } else {
-      endpoints.items().forEach(endpoint -> endpoint(endpoint, type.text()));
+      endpoints.items().forEach(endpoint -> endpoint(endpoint, type));
     }
     slicePorts(slice.at("ports"));
   }
@@ -99,6 +102,9 @@ final class Endpoints {
   }
 
   private static void address(FieldValue address, FieldValue addresses, String type) {
+    if (!ADDRESS_TYPES.contains(type)) {
+      return;
+    }
     if (type.equals("FQDN")) {
       address.invalid(Names.subdomain(address.text()));
       return;
@@ -136,7 +142,10 @@ final class Endpoints {
   }
 
   static void sliceChanged(FieldValue slice, FieldValue old) {
-    List.of("addressType").forEach(field -> Values.unchanged(slice.at(field), old.at(field)));
+    // The endpoints are not held against a type that cannot change anyway.
+    boolean same = slice.exact() && slice.at("endpoints").node().equals(old.at("endpoints").node());
+    slice(slice, (same ? old : slice).at("addressType").text());
+    Values.unchanged(slice.at("addressType"), old.at("addressType"));
   }
 
   private static void hints(FieldValue hints, Function<String, List<String>> problems) {

@@ -12,7 +12,7 @@ public final class NetworkRules {
   /** The part of a Service's rules that allocation depends on. */
   public static final Check CLUSTER_IPS = service -> ClusterIps.check(service.at("spec"));
   public static final KindRules ENDPOINTS = KindRules.of(Endpoints::check);
-  public static final KindRules ENDPOINT_SLICE = KindRules.of(Endpoints::slice, Endpoints::sliceChanged);
+  public static final KindRules ENDPOINT_SLICE = KindRules.of(Endpoints::slice).changing(Endpoints::sliceChanged);
   public static final KindRules INGRESS =
       KindRules.of(Ingresses::created).changing(Change.rechecked(Ingresses::check))
           .status(Ingresses::statusChanged);

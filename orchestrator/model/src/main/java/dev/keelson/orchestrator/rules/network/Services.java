@@ -58,7 +58,7 @@ final class Services {
       return;
     }
     for (var field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
-      if (!spec.at(field).blank()) {
+      if (!spec.at(field).blank() || (spec.exact() && spec.at(field).node().isTextual())) {
         spec.at(field).forbidden("may not be set for ExternalName services");
       }
     }

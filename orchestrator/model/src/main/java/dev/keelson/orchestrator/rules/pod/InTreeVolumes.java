@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 /** Validates the formats in volume sources of network storage, beyond their required fields. */
 final class InTreeVolumes {
   private static final String REGISTRY = "must be a host:port pair or multiple pairs separated by commas";
+  /** Of a partition or a logical unit. */
+  private static final int NUMBER_MAX = 255;
 
   private InTreeVolumes() {}
 
@@ -21,10 +23,10 @@ final class InTreeVolumes {
           source.at("path").invalid("must be an absolute path");
         }
       }
-      case "iscsi" -> {
-        var name = source.at("iqn");
-        if (!name.blank() && Stream.of("iqn", "eui", "naa").noneMatch(name.text()::startsWith)) {
-          name.invalid("must be valid format starting with iqn, eui, or naa");
+      case "iscsi" -> iscsi(source, "must be valid format starting with iqn, eui, or naa");
+      case "gcePersistentDisk", "awsElasticBlockStore" -> {
+        if (source.at("partition").number() != 0) {
+          Values.between(source.at("partition"), 1, NUMBER_MAX);
         }
       }
       case "quobyte" -> {
@@ -36,24 +38,53 @@ final class InTreeVolumes {
         }
       }
       case "fc" -> fibreChannel(source);
-      case "flocker" -> {
-        if (source.at("datasetName").blank() && source.at("datasetUUID").blank()) {
-          source.required("one of datasetName and datasetUUID is required");
-        }
-      }
+      case "flocker" -> flocker(source);
       case "photonPersistentDisk" -> Values.requiredText(source.at("pdID"));
       case "azureDisk" -> azureDisk(source);
-      case "cinder" -> {
-        if (source.at("secretRef").present()) {
-          Values.requiredText(source.at("secretRef", "name"));
-        }
-      }
+      case "cinder" -> secretName(source);
       case "storageos" -> {
+        secretName(source);
         Values.requiredText(source.at("volumeName"));
         Stream.of("volumeName", "volumeNamespace").map(source::at).filter(name -> !name.blank()).forEach(Values::label);
       }
-      case "gitRepo" -> Values.requiredText(source.at("repository"));
+      case "gitRepo" -> {
+        Values.requiredText(source.at("repository"));
+        Paths.descending(source.at("directory"));
+      }
+      case "flexVolume" -> source.at("options").keys().stream()
+          .filter(key -> key.matches("(?is)([^/]*\\.)?(kubernetes|k8s)\\.io(/.*)?"))
+          .forEach(key -> source.at("options").key(key).invalid(key, "kubernetes.io and k8s.io are reserved"));
       default -> { }
+    }
+  }
+
+  private static void secretName(FieldValue source) {
+    if (source.at("secretRef").present()) {
+      Values.requiredText(source.at("secretRef", "name"));
+    }
+  }
+
+  /** @param badName the error for a name without a known prefix */
+  static void iscsi(FieldValue source, String badName) {
+    Stream.of(source.at("iqn"), source.at("initiatorName").shownAs(source.at("initiatorname")))
+        .filter(name -> !name.blank() && Stream.of("iqn", "eui", "naa").noneMatch(name.text()::startsWith))
+        .forEach(name -> name.invalid(badName));
+    Values.between(source.at("lun"), 0, NUMBER_MAX);
+    if ((source.at("chapAuthDiscovery").flag() || source.at("chapAuthSession").flag())
+        && !source.at("secretRef").present()) {
+      source.at("secretRef").required("");
+    }
+  }
+
+  private static void flocker(FieldValue source) {
+    var name = source.at("datasetName");
+    if (name.blank() && source.at("datasetUUID").blank()) {
+      source.required("one of datasetName and datasetUUID is required");
+    } else if (!name.blank() && !source.at("datasetUUID").blank()) {
+      source.invalid("resource", "datasetName and datasetUUID can not be specified simultaneously");
+    }
+    if (name.text().contains("/")) {
+      name.invalid("must not contain '/'");
     }
   }
 
@@ -66,6 +97,8 @@ final class InTreeVolumes {
     }
     if (!targets.blank() && !source.at("lun").present()) {
       source.at("lun").required("lun is required if targetWWNs is specified");
+    } else if (!targets.blank()) {
+      Values.between(source.at("lun"), 0, NUMBER_MAX);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -93,10 +94,11 @@ public final class PodChanges {
   }
 
   private static void gates(FieldValue gates, FieldValue old) {
-    var before = old.items().stream().map(gate -> gate.at("name").text()).collect(Collectors.toSet());
-    for (var gate : gates.items()) {
+    var before = old.items().stream().map(gate -> gate.at("name").text())
+        .collect(Collectors.toCollection(HashSet::new));
+    for (var gate : gates.items().reversed()) {
       var name = gate.at("name").text();
-      if (!before.contains(name)) {
+      if (before.add(name)) { // of a repeated name, Kubernetes reports the last
         gate.at("name").forbidden("only deletion is allowed, but found new scheduling gate '" + name + "'");
       }
     }
@@ -104,7 +106,9 @@ public final class PodChanges {
 
   /** With what may change put back, nothing else may differ. */
   private static void rest(FieldValue spec, FieldValue before) {
-    if (same(spec, before) || !(spec.node() instanceof ObjectNode changed)) {
+    // Unlike those of a container, the pod's resources can be absent.
+    boolean added = spec.exact() && spec.at("resources").present() != before.at("resources").present();
+    if ((!added && same(spec, before)) || !(spec.node() instanceof ObjectNode changed)) {
       return;
     }
     var munged = changed.deepCopy();
@@ -125,7 +129,7 @@ public final class PodChanges {
     if (!before.at("schedulingGates").blank()) {
       gated(spec, before, munged);
     }
-    if (!same(spec.with(munged), before)) {
+    if (added || !same(spec.with(munged), before)) {
       spec.forbidden(UPDATABLE + "\n" + Difference.of(before.node(), munged));
     }
   }

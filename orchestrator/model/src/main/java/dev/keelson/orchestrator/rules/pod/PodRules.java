@@ -15,4 +15,14 @@ public final class PodRules {
   public static void volumeSource(FieldValue volume, String type) {
     Volumes.source(volume, type);
   }
+
+  /** Of a persistent volume. */
+  public static void iscsi(FieldValue source) {
+    InTreeVolumes.iscsi(source, "must be valid format");
+  }
+
+  /** Of a RuntimeClass, which has the rules of a container's limits. */
+  public static void overhead(FieldValue amounts) {
+    Resources.overhead(amounts);
+  }
 }

@@ -22,6 +22,7 @@ public final class PodSpecs {
     LabelKeys.check(template.at("spec"));
     if (!template.at("spec", "ephemeralContainers").blank()) {
       template.at("spec", "ephemeralContainers").forbidden("ephemeral containers not allowed in pod template");
+      template.at("spec", "ephemeralContainers").items().forEach(container -> Pods.trimmed(container.at("image")));
     }
   }
 

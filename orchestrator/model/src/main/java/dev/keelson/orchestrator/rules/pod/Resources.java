@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.rules.check.Amounts;
@@ -96,11 +97,15 @@ final class Resources {
     }
     var overhead = spec.at("overhead");
     if (overhead.present() && spec.exact()) {
-      container(overhead.with(JsonNodeFactory.instance.objectNode().set("limits", overhead.node())),
-          spec.at("resourceClaims"));
+      overhead(overhead);
     } else {
       overhead.keys().forEach(name -> Amounts.amount(name, overhead.key(name)));
     }
+  }
+
+  static void overhead(FieldValue amounts) {
+    container(amounts.with(JsonNodeFactory.instance.objectNode().set("limits", amounts.node())),
+        amounts.with(MissingNode.getInstance()));
   }
 
   private static void podResource(String name, FieldValue place) {

@@ -76,6 +76,10 @@ final class VolumeMounts {
     if ((recursive.is("Enabled") || recursive.is("IfPossible")) && !mount.at("readOnly").flag()) {
       recursive.forbidden("may only be specified when readOnly is true");
     }
+    if (mount.exact() && (recursive.is("Enabled") || recursive.is("IfPossible")) && propagation.present()
+        && !propagation.is("None")) {
+      recursive.forbidden("may only be specified when mountPropagation is None or not specified");
+    }
   }
 
   private static void devices(FieldValue container, VolumeNames volumes) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.value.Names;
@@ -122,6 +123,8 @@ final class Volumes {
     REQUIRED.getOrDefault(type, List.of()).stream().filter(field -> !(source.exact() && field.equals("registry")))
         .forEach(field -> Values.requiredText(source.at(field)));
     switch (type) {
+      case "emptyDir" -> Amounts.of(source.at("sizeLimit")).filter(size -> source.exact() && size.amount().signum() < 0)
+          .ifPresent(_ -> source.at("sizeLimit").forbidden("SizeLimit field must be a valid resource quantity"));
       case "hostPath" -> hostPath(source);
       case "secret", "configMap" -> files(source, source.at("items"));
       case "downwardAPI" -> downward(source);

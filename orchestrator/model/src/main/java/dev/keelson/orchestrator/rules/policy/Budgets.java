@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.rules.policy;
 
-import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
 import dev.keelson.orchestrator.rules.check.StatusConditions;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.pod.PodRules;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
 import java.util.HashSet;
 import java.util.List;
@@ -81,11 +81,7 @@ final class Budgets {
         toleration.duplicate();
       }
     }
-    var overhead = runtime.at("overhead", "podFixed").shownAs(runtime.at("overhead", "limits"));
-    for (var name : overhead.keys()) {
-      Amounts.containerResource(name, overhead.key(name));
-      Amounts.amount(name, overhead.key(name));
-    }
+    PodRules.overhead(runtime.at("overhead", "podFixed").shownAs(runtime.at("overhead")));
   }
 
   static void lease(FieldValue lease) {

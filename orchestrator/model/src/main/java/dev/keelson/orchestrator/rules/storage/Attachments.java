@@ -15,7 +15,7 @@ final class Attachments {
     var spec = attachment.at("spec");
     StorageClasses.driverName(spec.at("attacher"));
     var volume = spec.at("source", "persistentVolumeName");
-    if (spec.exact() && !volume.blank()) {
+    if (spec.exact() && volume.present()) {
       Values.subdomain(volume);
     }
     check(spec);
@@ -29,7 +29,11 @@ final class Attachments {
       StorageClasses.driverName(spec.at("attacher"));
     }
     check(spec);
-    Values.unchanging("spec").on(attachment, old);
+    if (spec.at("source").keys().equals(old.at("spec", "source").keys())) {
+      Values.unchanged(spec, old.at("spec"));
+    } else {
+      spec.invalid(Values.IMMUTABLE);
+    }
   }
 
   private static void check(FieldValue spec) {
@@ -47,6 +51,8 @@ final class Attachments {
       source.forbidden(ONE_SOURCE);
     } else if (!named && spec.exact()) {
       inline(inline);
+    } else if (spec.exact()) {
+      Values.requiredText(source.at("persistentVolumeName"));
     }
   }
 
@@ -67,8 +73,6 @@ final class Attachments {
     if (spec.at("volumeMode").present() && !spec.at("volumeMode").is("Filesystem")) {
       spec.at("volumeMode").forbidden("may not specify volumeMode other than Filesystem" + INLINE);
     }
-    if (VolumeSources.hasSource(spec)) {
-      VolumeSources.check(spec);
-    }
+    VolumeSources.check(spec);
   }
 }

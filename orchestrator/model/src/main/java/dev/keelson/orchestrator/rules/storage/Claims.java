@@ -122,7 +122,13 @@ final class Claims {
     }
     claim.at("status", "capacity").entries().forEach(Claims::validQuantity);
     var amounts = claim.at("status", "allocatedResources");
-    amounts.keys().forEach(name -> resourceName(amounts.with(TextNode.valueOf(name))));
+    for (var name : amounts.keys()) {
+      var shown = amounts.with(TextNode.valueOf(name));
+      resourceName(shown);
+      if (shown.passes(Claims::resourceName)) {
+        validQuantity(amounts.key(name));
+      }
+    }
     var states = claim.at("status", "allocatedResourceStatuses");
     for (var name : states.keys()) {
       var shown = states.with(TextNode.valueOf(name));

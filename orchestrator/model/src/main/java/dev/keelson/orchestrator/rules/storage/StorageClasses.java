@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
+import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
@@ -71,7 +72,8 @@ final class StorageClasses {
 
   static void changed(FieldValue storageClass, FieldValue old) {
     for (var field : List.of("parameters", "provisioner", "reclaimPolicy")) {
-      if (!SemanticEquality.same(storageClass.at(field).node(), old.at(field).node())) {
+      if (!SemanticEquality.same(storageClass.at(field).node(), old.at(field).node())
+          || !storageClass.at(field).keys().equals(old.at(field).keys())) {
         storageClass.at(field).forbidden("updates to " + field + " are forbidden.");
       }
     }
@@ -184,6 +186,7 @@ final class StorageClasses {
     if (capacity.exact()) {
       LabelSelectors.check(capacity.at("nodeTopology"));
       Values.subdomain(capacity.at("storageClassName"));
+      Amounts.amount("storage", capacity.at("capacity"));
     } else {
       Values.requiredText(capacity.at("storageClassName"));
     }

@@ -46,7 +46,8 @@ final class VolumeAttributes {
 
   static void changed(FieldValue attributes, FieldValue old) {
     for (var field : List.of("driverName", "parameters")) {
-      if (!SemanticEquality.same(attributes.at(field).node(), old.at(field).node())) {
+      if (!SemanticEquality.same(attributes.at(field).node(), old.at(field).node())
+          || !attributes.at(field).keys().equals(old.at(field).keys())) {
         attributes.at(field).forbidden("updates to " + field + " are forbidden.");
       }
     }

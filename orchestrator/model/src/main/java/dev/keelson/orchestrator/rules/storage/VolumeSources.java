@@ -17,10 +17,6 @@ final class VolumeSources {
 
   private VolumeSources() {}
 
-  static boolean hasSource(FieldValue spec) {
-    return TYPES.stream().anyMatch(type -> spec.at(type).present());
-  }
-
   static void check(FieldValue spec) {
     var types = TYPES.stream().filter(type -> spec.at(type).present()).toList();
     if (types.isEmpty()) {
@@ -39,6 +35,9 @@ final class VolumeSources {
     switch (type) {
       case "local" -> {
         Values.requiredText(source.at("path"));
+        if (spec.exact() && List.of(source.at("path").text().split("/", -1)).contains("..")) {
+          source.at("path").invalid("must not contain '..'");
+        }
         if (!spec.at("nodeAffinity").present()) {
           spec.at("nodeAffinity").required("Local volume requires node affinity");
         }
@@ -64,22 +63,22 @@ final class VolumeSources {
       return;
     }
     PodRules.volumeSource(spec, type);
-    if (type.equals("cinder") && source.at("secretRef").present()) {
+    if ((type.equals("cinder") || type.equals("storageos")) && source.at("secretRef").present()) {
       Values.requiredText(source.at("secretRef", "namespace"));
     }
-    if (!source.at("endpointsNamespace").blank()) {
+    if (source.at("secretNamespace").present()) {
+      Values.requiredText(source.at("secretNamespace"));
+    }
+    if (source.at("endpointsNamespace").present()) {
       Values.label(source.at("endpointsNamespace"));
     }
   }
 
   private static void iscsi(FieldValue source) {
     Stream.of("targetPortal", "iqn").map(source::at).forEach(Values::requiredText);
-    Stream.of(source.at("iqn"), source.at("initiatorName").shownAs(source.at("initiatorname")))
-        .filter(name -> !name.blank() && Stream.of("iqn", "eui", "naa").noneMatch(name.text()::startsWith))
-        .forEach(name -> name.invalid("must be valid format"));
-    if ((source.at("chapAuthDiscovery").flag() || source.at("chapAuthSession").flag())
-        && !source.at("secretRef").present()) {
-      source.at("secretRef").required("");
+    PodRules.iscsi(source);
+    if (source.at("secretRef").present()) {
+      Values.requiredText(source.at("secretRef", "name"));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Validates the status of a Job. Other controllers may write it ({@code spec.managedBy}), and CronJobs rely on it. */
 final class JobStatuses {
@@ -40,8 +41,12 @@ final class JobStatuses {
   }
 
   private static void pods(FieldValue status) {
-    if (isFinished(status) && status.at("active").number() > 0) {
-      status.at("active").invalid("active>0 is invalid for finished job");
+    if (isFinished(status)) {
+      Stream.of("active", "terminating").filter(field -> status.at(field).number() > 0)
+          .forEach(field -> status.at(field).invalid(field + ">0 is invalid for finished job"));
+      if (status.at("uncountedTerminatedPods").entries().anyMatch(list -> !list.blank())) {
+        status.at("uncountedTerminatedPods").invalid("must be empty for finished job");
+      }
     }
     if (status.at("ready").present() && status.at("ready").number() > status.at("active").number()) {
       status.at("ready").invalid("cannot set more ready pods than active");
@@ -95,6 +100,9 @@ final class JobStatuses {
     if (isTrue(status, "Failed") && !isTrue(status, "FailureTarget")) {
       conditions.invalidWhole("cannot set Failed=True condition without the FailureTarget=true condition");
     }
+    Stream.of("Failed", "FailureTarget").filter(type -> isTrue(status, CRITERIA_MET) && isTrue(status, type))
+        .forEach(type ->
+            conditions.invalidWhole("cannot set SuccessCriteriaMet=True and " + type + "=true conditions"));
     if (isTrue(status, "Complete") && isTrue(status, "Failed")) {
       conditions.invalidWhole("cannot set Complete=True and Failed=true conditions");
     }
@@ -120,7 +128,9 @@ final class JobStatuses {
     if (isFinished(status) && !start.present() && !(suspended && spec.at("completions").is("0"))) {
       start.required("startTime is required for finished job");
     }
-    if (before.at("startTime").present() && !start.present() && !suspended) {
+    // A Job that is resumed starts again.
+    boolean kept = start.present() && (start.is(before.at("startTime").text()) || isTrue(before, "Suspended"));
+    if (before.at("startTime").present() && !kept && !suspended) {
       start.required("startTime cannot be removed for unsuspended job");
     }
   }

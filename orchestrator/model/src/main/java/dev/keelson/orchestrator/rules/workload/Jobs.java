@@ -42,11 +42,11 @@ final class Jobs {
     }
     SuccessPolicies.check(spec);
     selected(spec);
-    generated(job);
+    generated(job, job);
   }
 
   /** The template has the labels that the server generates, and the selector asks for no others. */
-  private static void generated(FieldValue job) {
+  private static void generated(FieldValue job, FieldValue old) {
     var spec = job.at("spec");
     if (!job.exact() || spec.at("manualSelector").flag() || !spec.at("selector").present()) {
       return;
@@ -60,6 +60,10 @@ final class Jobs {
     for (var entry : expected.properties()) {
       var label = labels.key(entry.getKey());
       var detail = "must be '" + entry.getValue().asText() + "'";
+      if (entry.getKey().contains("/") && !old.at("spec", "template").at("metadata", "labels").key(entry.getKey())
+          .present()) {
+        continue; // a Job that was stored without the newer labels does not need them
+      }
       if (!label.present()) {
         label.required(detail);
       } else if (!label.node().equals(entry.getValue())) {
@@ -98,7 +102,8 @@ final class Jobs {
     if (spec.at("completionMode").is("Indexed")) {
       indexed(spec);
     } else {
-      boolean known = !spec.exact() || spec.at("completionMode").blank() || spec.at("completionMode").is("NonIndexed");
+      boolean known = !spec.exact() || !spec.at("completionMode").present()
+          || spec.at("completionMode").is("NonIndexed");
       (known ? Stream.of("backoffLimitPerIndex", "maxFailedIndexes", "successPolicy") : Stream.of("successPolicy"))
           .map(spec::at)
           .filter(FieldValue::present).forEach(field -> field.invalid("requires indexed completion mode"));
@@ -119,11 +124,14 @@ final class Jobs {
       spec.at("parallelism").invalid("must be less than or equal to " + INDEXED_PARALLELISM_MAX
           + " when completion mode is Indexed");
     }
-    if (spec.at("completions").present()
+    if (spec.at("completions").present() && spec.at("maxFailedIndexes").present()
         && spec.at("maxFailedIndexes").number() > spec.at("completions").number()) {
       spec.at("maxFailedIndexes").invalid("must be less than or equal to completions");
     }
     // The status lists the failed indexes, and must stay small.
+    if (spec.exact() && spec.at("maxFailedIndexes").number() > INDEXES_LISTED_MAX) {
+      spec.at("maxFailedIndexes").invalid("must be less than or equal to " + INDEXES_LISTED_MAX);
+    }
     if (spec.exact() && spec.at("completions").number() > INDEXES_LISTED_MAX
         && spec.at("backoffLimitPerIndex").present() && !spec.at("maxFailedIndexes").present()) {
       spec.at("maxFailedIndexes").required("must be specified when completions is above " + INDEXES_LISTED_MAX);
@@ -145,7 +153,7 @@ final class Jobs {
     var before = old.at("spec");
     spec(spec);
     selected(spec);
-    generated(job);
+    generated(job, old);
     completions(spec, before);
     Values.unchanged(spec.at("selector"), before.at("selector"));
     template(job, old);
@@ -185,7 +193,8 @@ final class Jobs {
     }
     var left = suspended && unstarted ? closed(template.node()) : template.node();
     var right = suspended && unstarted ? closed(before.node()) : before.node();
-    if (!(job.exact() ? SemanticEquality.sameWithZeros(left, right) : SemanticEquality.same(left, right))) {
+    if (!(job.exact() ? SemanticEquality.sameWithZeros(left, right) : SemanticEquality.same(left, right))
+        || (job.exact() && left.path("spec").has("resources") != right.path("spec").has("resources"))) {
       template.invalid(Values.IMMUTABLE);
     }
   }

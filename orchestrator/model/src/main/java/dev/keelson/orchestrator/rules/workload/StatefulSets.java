@@ -60,9 +60,12 @@ final class StatefulSets {
   /** The template as its pods have it: each claim template is a volume, and replaces one of the same name. */
   private static FieldValue withClaims(FieldValue spec) {
     var template = spec.at("template");
-    if (spec.at("volumeClaimTemplates").blank() || !(template.node().deepCopy() instanceof ObjectNode copy)) {
+    if (!(template.node().deepCopy() instanceof ObjectNode copy)) {
       return template;
     }
+    // The controller sets these.
+    copy.withObjectProperty("spec")
+        .remove(spec.at("serviceName").blank() ? List.of("hostname") : List.of("hostname", "subdomain"));
     var volumes = copy.withObjectProperty("spec").putArray("volumes");
     var names = spec.at("volumeClaimTemplates").items().stream().map(claim -> claim.at("metadata", "name").text())
         .distinct().toList();

@@ -34,6 +34,9 @@ final class SuccessPolicies {
       rule.required("at least one of succeededCount or succeededIndexes must be specified");
     }
     long named = indexes.present() ? named(indexes, completions) : completions;
+    if (!count.present()) {
+      return;
+    }
     Values.notNegative(count);
     if (count.number() > completions) {
       count.invalid("must be less than or equal to " + completions + " (the number of specified completions)");
