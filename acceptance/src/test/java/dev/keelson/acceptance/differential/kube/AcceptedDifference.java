@@ -3,6 +3,7 @@ package dev.keelson.acceptance.differential.kube;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -21,6 +22,14 @@ enum AcceptedDifference {
     @Override
     Pair remove(Pair pair) {
       return pair.map(answer -> FieldErrors.rewrite(answer, UnaryOperator.identity()));
+    }
+  },
+
+  /** Kubernetes finds repeated keys, unknown metadata and unknown fields in separate passes, some over Go maps. */
+  WARNING_ORDER {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.map(answer -> new Answer(answer.code(), answer.warnings().stream().sorted().toList(), answer.body()));
     }
   },
 
@@ -52,7 +61,11 @@ enum AcceptedDifference {
       var real = pair.real();
       var ours = pair.ours();
       boolean same = real.code() == 500 && !real.body().has("reason") && (ours.code() == 400 || ours.code() == 422)
-          && ours.body().path("message").asText().endsWith(real.body().path("message").asText());
+          && (ours.message().endsWith(real.message()) || real.message().startsWith("failed to convert new object")
+              || Stream.of(real, ours).allMatch(answer -> answer.message().startsWith("failed to create typed patch")));
+      if (real.code() == 500 && real.message().startsWith("duplicate nodePort") && ours.code() == 422) {
+        return new Pair(real, real);
+      }
       return same ? new Pair(real, new Answer(real.code(), ours.warnings(), real.body())) : pair;
     }
   },
@@ -160,6 +173,8 @@ enum AcceptedDifference {
 
     @Override
     Pair remove(Pair pair) {
+      boolean ofSpec = pair.real().isSuccess() && pair.real().body().at("/metadata/managedFields").valueStream()
+          .noneMatch(entry -> entry.has("subresource") && entry.path("fieldsV1").has("f:status"));
       boolean owned = pair.real().body().at("/metadata/managedFields").valueStream()
           .anyMatch(entry -> entry.path("fieldsV1").has(entry.has("subresource") ? "f:spec" : "f:status"));
       return pair.map(answer -> {
@@ -167,7 +182,7 @@ enum AcceptedDifference {
         if (owned && body.path("metadata") instanceof ObjectNode metadata) {
           metadata.remove("managedFields");
         }
-        if (answer.code() == 201 && body instanceof ObjectNode fields) {
+        if ((answer.code() == 201 || ofSpec) && body instanceof ObjectNode fields) {
           fields.remove("status");
         }
         return answer.with(body);
@@ -212,7 +227,8 @@ enum AcceptedDifference {
     Pair remove(Pair pair) {
       var real = pair.real();
       boolean failed = real.warnings().isEmpty() && real.causes().size() == 1
-          && FieldErrors.text(real.causes().get(0)).matches("spec\\.ipFamilies.*: not configured on this cluster");
+          && FieldErrors.text(real.causes().get(0))
+              .matches("spec\\.ipFamilies.*: not configured on this cluster|spec\\..*odePort: .*provided port is .*");
       return failed ? new Pair(real, new Answer(pair.ours().code(), List.of(), pair.ours().body())) : pair;
     }
   },
@@ -286,12 +302,16 @@ enum AcceptedDifference {
 
     @Override
     Pair remove(Pair pair) {
-      boolean lost = pair.real().body().at("/metadata/managedFields").valueStream()
-          .noneMatch(entry -> entry.at("/fieldsV1/f:spec").has("f:replicas"));
+      if (pair.ours().code() == 409 && pair.ours().causes().findValuesAsText("field").equals(List.of(".spec.replicas"))
+          && (pair.real().code() == 200 || pair.real().code() == 422)) {
+        return new Pair(pair.real(), pair.real());
+      }
+      var kept = pair.real().body().at("/metadata/managedFields").valueStream()
+          .filter(entry -> entry.at("/fieldsV1/f:spec").has("f:replicas")).map(AcceptedDifference::manager).toList();
       JsonNode body = pair.ours().body().deepCopy();
-      if (lost && body.at("/metadata/managedFields") instanceof ArrayNode entries) {
-        entries.removeIf(entry -> removeOwned(entry.at("/fieldsV1/f:spec"), "f:replicas")
-            && ((ObjectNode) entry.path("fieldsV1")).without("f:spec").isEmpty());
+      if (body.at("/metadata/managedFields") instanceof ArrayNode entries) {
+        entries.removeIf(entry -> !kept.contains(manager(entry)) && entry.at("/fieldsV1/f:spec").has("f:replicas")
+            && removeOwned(entry.path("fieldsV1"), "f:replicas"));
       }
       return new Pair(pair.real(), pair.ours().with(body));
     }
@@ -312,10 +332,16 @@ enum AcceptedDifference {
           var split = entries.get(i);
           var rest = entries.get(i + 1);
           if (split.path("fieldsV1").toString().equals("{\"f:spec\":{\"f:replicas\":{}}}") && !split.has("time")
-              && Stream.of("manager", "operation", "subresource").allMatch(id -> split.path(id).equals(rest.path(id)))
+              && manager(split).equals(manager(rest))
               && rest.at("/fieldsV1/f:spec") instanceof ObjectNode spec) {
             spec.putObject("f:replicas");
             entries.remove(i);
+          }
+        }
+        for (var entry : entries) {
+          if (entry.at("/fieldsV1/f:spec").has("f:replicas") && pair.ours().body().at("/metadata/managedFields")
+              .valueStream().anyMatch(own -> manager(own).equals(manager(entry)) && own.has("time"))) {
+            ((ObjectNode) entry).put("time", "TIME");
           }
         }
       }
@@ -333,8 +359,8 @@ enum AcceptedDifference {
     @Override
     Pair remove(Pair pair) {
       var real = pair.real();
-      if (real.body().path("message").asText().contains("1 conflict: conflict with \"before-first-apply\" with"
-          + " subresource \"scale\"") && (pair.ours().code() == 200 || pair.ours().code() == 422)) {
+      if (real.message().contains(" with \"before-first-apply\" with subresource \"scale\"")
+          && List.of(200, 409, 422).contains(pair.ours().code())) {
         return new Pair(real, real);
       }
       JsonNode body = real.body().deepCopy();
@@ -389,11 +415,11 @@ enum AcceptedDifference {
   },
 
   /** Kubernetes compares the Go structs, where an empty value differs from a stored nil. */
-  EMPTY_CA_BUNDLE {
+  GENERATION_OF_AN_EMPTY_VALUE {
     @Override
     boolean concerns(Request request) {
-      return request.path().contains("webhookconfigurations/")
-          && request.body().findValuesAsText("caBundle").contains("");
+      return request.path().matches(".*(webhookconfigurations|networkpolicies)/.*")
+          && Stream.of(":\"\"", ":[]", ":{}").anyMatch(request.body().toString()::contains);
     }
 
     @Override
@@ -499,12 +525,13 @@ enum AcceptedDifference {
     boolean concerns(Request request) {
       var selector = request.body().at("/spec/selector");
       return request.path().contains("/poddisruptionbudgets/") && request.contentType().contains("strategic")
-          && (selector.has("$patch") || selector.path("matchLabels").valueStream().anyMatch(JsonNode::isNull));
+          && (selector.findValue("$patch") != null
+              || selector.path("matchLabels").valueStream().anyMatch(JsonNode::isNull));
     }
 
     @Override
     Pair remove(Pair pair) {
-      return pair.map(answer -> {
+      return pair.withoutReal(cause -> cause.path("field").asText().startsWith("spec.selector")).map(answer -> {
         JsonNode body = answer.body().deepCopy();
         if (body.path("spec") instanceof ObjectNode spec
             && body.at("/metadata/managedFields") instanceof ArrayNode entries) {
@@ -513,6 +540,113 @@ enum AcceptedDifference {
         }
         return answer.with(body).withoutWarnings("unknown field \\\"spec.selector.$patch");
       });
+    }
+  },
+
+  /** Kubernetes fails to track a write that it accepts although it does not match the schema. */
+  LOST_MANAGERS {
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.ours().body().deepCopy();
+      if (body.path("kind").asText().matches("Custom\\d+|ServiceAccount")
+          && !pair.real().body().path("metadata").has("managedFields")) {
+        ((ObjectNode) body.path("metadata")).remove("managedFields");
+      }
+      return new Pair(pair.real(), pair.ours().with(body));
+    }
+  },
+
+  /** Kubernetes stores the field, and hides it in some responses. */
+  TRAFFIC_POLICY_OF_AN_EXTERNAL_NAME {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.map(answer -> {
+        JsonNode body = answer.body().deepCopy();
+        if (body.at("/spec/type").asText().equals("ExternalName")) {
+          ((ObjectNode) body.path("spec")).remove("internalTrafficPolicy");
+        }
+        return answer.with(body);
+      });
+    }
+  },
+
+  /** Kubernetes returns the user that the client itself has put into the status. */
+  USER_OF_A_REFUSED_TOKEN {
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (body.path("kind").asText().equals("TokenReview") && !body.at("/status/authenticated").asBoolean()) {
+        body.withObject("/status").putObject("user");
+      }
+      return new Pair(pair.real().with(body), pair.ours());
+    }
+  },
+
+  /** The Job controller writes this if one pod of an index fails and another succeeds. A refusal would stall it. */
+  OVERLAPPING_INDEXES {
+    @Override
+    Pair remove(Pair pair) {
+      return pair.withoutReal(cause -> FieldErrors.text(cause).contains("failedIndexes and completedIndexes overlap"));
+    }
+  },
+
+  /** Kubernetes 1.34 then ignores the resources of the containers. */
+  QOS_OF_EMPTY_POD_RESOURCES {
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.ours().body().deepCopy();
+      if (body.at("/spec/resources").equals(Json.object()) && body.path("status").has("qosClass")
+          && pair.real().body().at("/status/qosClass").asText().equals("BestEffort")) {
+        body.withObject("/status").put("qosClass", "BestEffort");
+      }
+      return new Pair(pair.real(), pair.ours().with(body));
+    }
+  },
+
+  /** Kubernetes fails to look up the class. */
+  EMPTY_RUNTIME_CLASS {
+    @Override
+    boolean concerns(Request request) {
+      return request.body().at("/spec/runtimeClassName").asText("absent").isEmpty();
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.real().message().equals("resource name may not be empty") ? new Pair(pair.real(), pair.real()) : pair;
+    }
+  },
+
+  /** Kubernetes compares the objects before it prunes an applied field, and before 2.0 becomes 2. */
+  GENERATION_OF_AN_UNSTORED_CHANGE {
+    @Override
+    boolean concerns(Request request) {
+      var body = request.body().toString();
+      boolean pruned = Stream.of("\"unknown\"", "{\"a\":1}", ":null").anyMatch(body::contains);
+      return request.path().contains("/samples/")
+          && (body.matches(".*\\d\\.0[,}\\]].*") || (pruned && request.contentType().equals(Request.APPLY)));
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return GENERATION_OF_AN_EMPTY_VALUE.remove(pair);
+    }
+  },
+
+  /** Kubernetes validates them only in the next update of the object, which it then refuses. */
+  EMBEDDED_RESOURCE_IN_STATUS {
+    @Override
+    boolean concerns(Request request) {
+      return request.path().matches(".*/samples/[^/]+/status");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      Predicate<JsonNode> embedded =
+          cause -> cause.path("field").asText().matches("status\\..*\\.(apiVersion|kind|metadata\\.name)");
+      // A missing field keeps the rules from running, so that the other errors differ as well.
+      return pair.ours().causes().valueStream().filter(embedded)
+          .anyMatch(cause -> cause.toString().contains("Required"))
+          ? new Pair(pair.real(), pair.real()) : pair.withoutOurs(embedded);
     }
   };
 
@@ -538,6 +672,13 @@ enum AcceptedDifference {
       return swapped().withoutOurs(extra).swapped();
     }
 
+    /** Without the errors of the fields that both name. */
+    Pair withoutCommonFields() {
+      var common = new HashSet<>(real.causes().findValuesAsText("field"));
+      common.retainAll(ours.causes().findValuesAsText("field"));
+      return map(answer -> FieldErrors.without(answer, cause -> common.contains(cause.path("field").asText())));
+    }
+
     private Pair swapped() {
       return new Pair(/* real= */ ours, /* ours= */ real);
     }
@@ -556,6 +697,10 @@ enum AcceptedDifference {
   /** Whether the requests of the episode, up to the current one, can cause the difference. */
   boolean follows(List<Request> earlier) {
     return true;
+  }
+
+  private static List<JsonNode> manager(JsonNode entry) {
+    return Stream.of("manager", "operation", "subresource").map(entry::path).toList();
   }
 
   private static boolean appliesScale(Request request) {

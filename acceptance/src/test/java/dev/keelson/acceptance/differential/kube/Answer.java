@@ -14,6 +14,10 @@ record Answer(int code, List<String> warnings, JsonNode body) {
     return code / 100 == 2;
   }
 
+  String message() {
+    return body.path("message").asText();
+  }
+
   Answer with(JsonNode other) {
     return new Answer(code, warnings, other);
   }

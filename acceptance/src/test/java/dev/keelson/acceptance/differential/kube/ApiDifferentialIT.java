@@ -9,9 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +36,7 @@ final class ApiDifferentialIT {
   private static final Path REPORT = Path.of("target/api-differences.txt");
   private static final int REQUESTS_IN_CI = 2_400;
   private static final int REQUESTS_IN_SOAK = Integer.getInteger("requests", 20_000);
+  private static final int CUSTOM_REQUESTS = Integer.getInteger("customRequests", 2_000);
   private static final long SEED = Long.getLong("seed", 0);
 
   /** Kinds or episodes, such as {@code Service,Pod/17}; empty for all. */
@@ -72,31 +77,63 @@ final class ApiDifferentialIT {
       for (var episode : episodes(subject, numbers, KEPT.isPresent() ? SEED : 0)) {
         var real = recording.answers(episode).orElseThrow(() -> new AssertionError(
             "the requests of " + episode.id() + " have changed: record the answers again with -Drewrite=true"));
-        compare(episode.first(real.size()), real);
+        compare(episode.first(real.size()), real, true);
       }
     }
     expectNoDifference();
   }
 
+  @Test
+  void new_requests_have_the_answers_of_kube_apiserver() throws IOException, GeneralSecurityException {
+    compareWithRealServer(Long.getLong("seed", 1), Integer.getInteger("requests", 0));
+  }
+
   @Tag("soak")
   @Test
   void twenty_thousand_requests_have_the_answers_of_kube_apiserver() throws IOException, GeneralSecurityException {
+    compareWithRealServer(SEED, REQUESTS_IN_SOAK);
+  }
+
+  private void compareWithRealServer(long seed, int builtInRequests) throws IOException, GeneralSecurityException {
     assumeTrue(KubeApiServer.program().isPresent(), "needs kube-apiserver, which ./dev test installs with micromamba");
-    try (var real = new KubeApiServer()) {
-      for (var subject : subjects) {
-        var recording = new Recording(KEPT.orElse(Path.of("target/no-answers")), subject);
-        var numbers = IntStream.range(0, episodeCount(subject, REQUESTS_IN_SOAK)).boxed();
-        for (var episode : episodes(subject, numbers, SEED)) {
-          var answers = recording.answers(episode).orElseGet(() -> real.play(episode));
-          recording.put(episode, answers);
-          compare(episode, answers);
-        }
-        if (KEPT.isPresent()) {
-          recording.save();
+    System.out.println("ApiDifferentialIT: replay with -Dseed=" + seed);
+    var episodes = new ArrayList<Episode>();
+    for (var subject : subjects) {
+      episodes.addAll(episodes(subject, IntStream.range(0, episodeCount(subject, builtInRequests)).boxed(), seed));
+    }
+    for (int number = 0; number < CUSTOM_REQUESTS / (CustomEpisodes.EPISODES * EpisodeGenerator.REQUESTS); number++) {
+      CustomEpisodes.generate(number, seed).stream().filter(ApiDifferentialIT::isSelected).forEach(episodes::add);
+    }
+    var real = realAnswers(episodes);
+    keelson.define(episodes);
+    for (var episode : episodes) {
+      // The texts of Keelson's errors for built-in kinds are known to be equal with this seed.
+      compare(episode, real.apply(episode), seed == 0 && episode.subject().definition().isMissingNode());
+    }
+    expectNoDifference();
+  }
+
+  /** Starts the real server only if some answers are not kept. */
+  private static Function<Episode, List<Answer>> realAnswers(List<Episode> episodes)
+      throws IOException, GeneralSecurityException {
+    var recordings = new HashMap<Subject, Recording>();
+    for (var subject : episodes.stream().map(Episode::subject).distinct().toList()) {
+      recordings.put(subject, new Recording(KEPT.orElse(Path.of("target/no-answers")), subject));
+    }
+    Function<Episode, Recording> recording = episode -> Objects.requireNonNull(recordings.get(episode.subject()));
+    var missing = episodes.stream().filter(episode -> recording.apply(episode).answers(episode).isEmpty()).toList();
+    if (!missing.isEmpty()) {
+      try (var real = new KubeApiServer()) {
+        real.define(missing);
+        missing.forEach(episode -> recording.apply(episode).put(episode, real.play(episode)));
+      }
+      if (KEPT.isPresent()) {
+        for (var each : recordings.values()) {
+          each.save();
         }
       }
     }
-    expectNoDifference();
+    return episode -> recording.apply(episode).answers(episode).orElseThrow();
   }
 
   /** The recording guards what agrees: an episode is cut off at its first difference, which is reported. */
@@ -112,7 +149,7 @@ final class ApiDifferentialIT {
         for (int number = 0; missing > 0 && number < 3 * wanted; number++) {
           var episode = EpisodeGenerator.generate(subject, number, 0);
           var answers = kept.answers(episode).orElseGet(() -> real.play(episode));
-          int agreeing = compare(episode, answers);
+          int agreeing = compare(episode, answers, true);
           recording.put(episode, answers.subList(0, agreeing));
           missing -= agreeing;
         }
@@ -128,19 +165,27 @@ final class ApiDifferentialIT {
   }
 
   private static List<Episode> episodes(Subject subject, Stream<Integer> numbers, long seed) {
-    return numbers
-        .filter(number -> ONLY.isEmpty() || ONLY.contains(subject.id()) || ONLY.contains(subject.id() + "/" + number))
-        .map(number -> EpisodeGenerator.generate(subject, number, seed)).toList();
+    return numbers.map(number -> EpisodeGenerator.generate(subject, number, seed))
+        .filter(ApiDifferentialIT::isSelected).toList();
   }
 
-  private int compare(Episode episode, List<Answer> real) {
+  private static boolean isSelected(Episode episode) {
+    var subject = episode.subject();
+    return ONLY.isEmpty() || ONLY.contains(subject.id()) || ONLY.contains(episode.id())
+        || (ONLY.contains("Custom") && subject.definition().isObject());
+  }
+
+  private int compare(Episode episode, List<Answer> real, boolean wording) {
     var ours = keelson.play(episode);
+    if (ONLY.contains(episode.id())) {
+      System.out.println(episode.subject().definition());
+    }
     for (int i = 0; ONLY.contains(episode.id()) && i < real.size(); i++) {
       var request = episode.requests().get(i);
       System.out.printf("%s #%d %s%n%s%n- %s%n+ %s%n", episode.id(), i, request.line(), request.body(), real.get(i),
           ours.get(i));
     }
-    return report.add(episode, real, ours);
+    return report.add(episode, real, ours, wording);
   }
 
   private void writeReport() throws IOException {

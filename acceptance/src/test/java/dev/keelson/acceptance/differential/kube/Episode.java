@@ -20,6 +20,6 @@ record Episode(String id, Subject subject, String path, List<Request> requests) 
   /** Identifies the requests, so that answers to other requests are never taken for theirs. */
   String digest() {
     var text = requests.stream().map(request -> request.line() + request.body()).collect(Collectors.joining("\n"));
-    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, 8);
+    return UUID.nameUUIDFromBytes((text + subject.definition()).getBytes(UTF_8)).toString().substring(0, 8);
   }
 }

@@ -37,6 +37,19 @@ final class FieldErrors {
     return answer.with(body.put("message", introduction + listed(causes)));
   }
 
+  /** Keeps of a refusal its code, warnings, reason and details, and of its causes the fields that they name. */
+  static Answer withoutWording(Answer answer) {
+    if (answer.isSuccess() || !(answer.body().deepCopy() instanceof ObjectNode body)) {
+      return answer;
+    }
+    body.remove("message");
+    if (body.at("/details/causes") instanceof ArrayNode causes) {
+      var fields = causes.valueStream().map(cause -> cause.path("field").asText()).distinct().sorted().toList();
+      fields.forEach(causes.removeAll()::add);
+    }
+    return answer.with(body);
+  }
+
   static String text(JsonNode cause) {
     return cause.path("field").asText() + ": " + cause.path("message").asText();
   }

@@ -51,6 +51,10 @@ final class KubeApiServer implements AutoCloseable {
     return Upstream.program("kube-apiserver");
   }
 
+  void define(List<Episode> episodes) {
+    player.define(episodes);
+  }
+
   List<Answer> play(Episode episode) {
     return player.play(episode);
   }

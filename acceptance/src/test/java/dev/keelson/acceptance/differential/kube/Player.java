@@ -1,5 +1,6 @@
 package dev.keelson.acceptance.differential.kube;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.kube.TlsClient;
@@ -44,7 +45,7 @@ final class Player implements AutoCloseable {
         body = Json.merged(current.isSuccess() ? current.body() : Json.object(), body);
       }
       var target = request.path() + "?" + request.query();
-      var answer = send(request.method(), target, request.contentType(), body.toString());
+      var answer = send(request.method(), target, request.contentType(), body.toString().replace(Request.REPEATED, ""));
       answers.add(Masks.apply(Masks.version(answer, version), request));
       if (answer.isSuccess() && !request.isDryRun()) {
         var stored = answer.code() == 201 ? settled(episode, answer) : answer;
@@ -57,6 +58,18 @@ final class Player implements AutoCloseable {
     return answers;
   }
 
+  /** Creates all CRDs at once, because Kubernetes delays each creation in a CRD's first five seconds. */
+  void define(List<Episode> episodes) {
+    var definitions = episodes.stream().map(episode -> episode.subject().definition()).filter(JsonNode::isObject)
+        .distinct().toList();
+    definitions.forEach(each -> create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", each));
+    for (var definition : definitions) {
+      var path = "/apis/" + definition.at("/spec/group").asText() + "/v1/"
+          + definition.at("/spec/names/plural").asText();
+      Await.until(path + " is served", LIMIT, () -> get(path).toString(), () -> get(path).isSuccess());
+    }
+  }
+
   private void prepare(String namespace) {
     if (namespaces.add(namespace)) {
       create("/api/v1/namespaces", namespace);
@@ -65,9 +78,13 @@ final class Player implements AutoCloseable {
   }
 
   private void create(String collection, String name) {
-    var answer = send("POST", collection, Request.JSON, "{\"metadata\": {\"name\": \"" + name + "\"}}");
+    create(collection, Json.object().<JsonNode>set("metadata", Json.object().put("name", name)));
+  }
+
+  private void create(String collection, JsonNode object) {
+    var answer = send("POST", collection, Request.JSON, object.toString());
     if (!answer.isSuccess() && answer.code() != 409) {
-      throw new AssertionError("cannot create " + name + " in " + url + collection + ": " + answer);
+      throw new AssertionError("cannot create " + object + " in " + url + collection + ": " + answer);
     }
   }
 

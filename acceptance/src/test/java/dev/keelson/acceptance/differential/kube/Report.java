@@ -1,5 +1,7 @@
 package dev.keelson.acceptance.differential.kube;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.acceptance.differential.kube.AcceptedDifference.Pair;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -27,8 +29,12 @@ final class Report {
     private String example = "";
   }
 
-  /** Returns the number of answers before the first unexplained difference. */
-  int add(Episode episode, List<Answer> real, List<Answer> ours) {
+  /**
+   * Returns the number of answers before the first unexplained difference.
+   *
+   * @param wording whether the texts of errors must be equal too
+   */
+  int add(Episode episode, List<Answer> real, List<Answer> ours, boolean wording) {
     int agreeing = real.size();
     for (int i = 0; i < real.size(); i++) {
       var request = episode.requests().get(i);
@@ -36,18 +42,29 @@ final class Report {
           episode.requests().subList(0, i + 1));
       compared++;
       succeeded += pair.real().isSuccess() ? 1 : 0;
-      if (!pair.agrees()) {
+      if (!(wording ? pair : pair.map(FieldErrors::withoutWording)).agrees()) {
         agreeing = Math.min(agreeing, i);
-        note(episode, i, pair);
+        note(episode, i, wording ? pair : pair.withoutCommonFields());
       }
       // Once the servers store different objects, the remaining answers say nothing new.
       if (!request.isDryRun() && (real.get(i).isSuccess() != ours.get(i).isSuccess()
+          || (!wording && ours.get(i).isSuccess()
+              && !stored(Masks.apply(real.get(i), request)).equals(stored(ours.get(i))))
           || (pair.real().isSuccess() && !pair.real().body().equals(pair.ours().body())))) {
         skipped += real.size() - i - 1;
         break;
       }
     }
     return agreeing;
+  }
+
+  /** What later answers depend on: an accepted difference in it would show again, in other forms. */
+  private static JsonNode stored(Answer answer) {
+    JsonNode body = AcceptedDifference.SERVER_AS_MANAGER.remove(new Pair(answer, answer)).real().body();
+    if (body.path("metadata") instanceof ObjectNode metadata) {
+      metadata.remove("resourceVersion");
+    }
+    return body.path("kind").asText().equals("TokenRequest") ? Json.object() : body;
   }
 
   private Pair explained(Pair answers, Request request, List<Request> earlier) {

@@ -15,6 +15,8 @@ record Request(String method, String path, String query, String contentType, Jso
   static final String STRATEGIC_PATCH = "application/strategic-merge-patch+json";
   static final String APPLY = "application/apply-patch+yaml";
   static final String DRY_RUN = "&dryRun=All";
+  /** {@link Player} removes this suffix from the keys of a body, which then has a key twice. */
+  static final String REPEATED = "#repeated";
 
   boolean isDryRun() {
     return query.contains(DRY_RUN);

@@ -43,7 +43,7 @@ final class Signatures {
     var lines = new ArrayList<String>();
     answer.warnings().forEach(warning -> lines.add("warning " + warning.replaceFirst("^299 - \"(.*)\"$", "$1")
         .replace("\\\"", "\"")));
-    if (answer.code() == 422 && !answer.causes().isEmpty()) {
+    if (answer.code() == 422 && answer.causes().isArray()) {
       answer.causes().forEach(cause -> lines.add(FieldErrors.text(cause)));
     } else if (!answer.isSuccess()) {
       lines.add("status: " + answer.code() + " " + answer.body().path("message").asText(answer.body().toString()));

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.schema.Schema;
 import java.util.List;
 import java.util.Locale;
 
-/** A kind under test, with its valid objects: an entry of the files in {@code differential/kinds}. */
+/** A kind under test: an entry of the files in {@code differential/kinds}, or a custom kind with its definition. */
 record Subject(String id, JsonNode entry) {
   private static final List<String> FILES = List.of("pods", "workloads", "config", "network", "storage", "access",
       "extensions", "devices");
@@ -49,5 +49,10 @@ record Subject(String id, JsonNode entry) {
   /** The condition that the server itself adds to a new object; empty if there is none. */
   String awaitedCondition() {
     return entry.path("awaitedCondition").asText();
+  }
+
+  /** The CustomResourceDefinition; missing for a built-in kind. */
+  JsonNode definition() {
+    return entry.path("definition");
   }
 }
