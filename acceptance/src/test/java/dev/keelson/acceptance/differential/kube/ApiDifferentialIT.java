@@ -85,7 +85,7 @@ final class ApiDifferentialIT {
 
   @Test
   void new_requests_have_the_answers_of_kube_apiserver() throws IOException, GeneralSecurityException {
-    compareWithRealServer(Long.getLong("seed", 1), Integer.getInteger("requests", 0));
+    compareWithRealServer(Long.getLong("seed", 201), Integer.getInteger("requests", 0));
   }
 
   @Tag("soak")

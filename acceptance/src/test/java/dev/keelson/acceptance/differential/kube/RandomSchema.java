@@ -97,7 +97,9 @@ final class RandomSchema {
   private static RandomSchema struct(RandomValues choice, Map<String, RandomSchema> properties, List<String> keys) {
     var schema = Json.object().put("type", "object");
     properties.forEach((name, inner) -> schema.withObjectProperty("properties").set(name, inner.schema));
-    var required = properties.keySet().stream().filter(name -> keys.contains(name) || choice.chance(8)).toList();
+    // Kubernetes stores an object without a required field if that has no type and is applied as null.
+    var required = properties.keySet().stream().filter(name -> keys.contains(name) || choice.chance(8))
+        .filter(name -> schema.at("/properties/" + name).has("type")).toList();
     required.forEach(name -> schema.withArrayProperty("required").add(name));
     boolean open = choice.chance(12);
     if (open) {
