@@ -80,6 +80,10 @@ public final class Trees {
     if (left.isIntegralNumber() && right.isIntegralNumber() && left.canConvertToLong()) {
       return right.canConvertToLong() && left.longValue() == right.longValue();
     }
+    // The largest longs round to 2^63, which is no long.
+    if ((left.isLong() || right.isLong()) && Math.abs(left.doubleValue()) >= 0x1p63) {
+      return false;
+    }
     return left.equals(right) || left.doubleValue() == right.doubleValue();
   }
 

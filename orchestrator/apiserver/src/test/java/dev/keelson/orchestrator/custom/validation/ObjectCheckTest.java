@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.custom.validation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.apply.ManagedObject;
 import dev.keelson.orchestrator.fixture.Yaml;
@@ -65,6 +67,12 @@ final class ObjectCheckTest {
       """)
   void errors_name_their_fields(String schema, String value, String fields) {
     assertEquals(fields, fields(schema, value));
+  }
+
+  @Test
+  void the_largest_integer_cannot_be_rounded_up_in_an_update() {
+    var check = new ObjectCheck(Yaml.node("{type: integer}"), Release.LATEST);
+    assertEquals(1, check.errors(DoubleNode.valueOf(0x1p63), LongNode.valueOf(Long.MAX_VALUE)).size());
   }
 
   /** The fields that the errors name, for an object with one field. */
