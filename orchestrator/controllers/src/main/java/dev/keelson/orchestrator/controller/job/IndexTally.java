@@ -27,17 +27,21 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
     var job = observed.job();
     int completions = job.completions().orElse(0);
     var before = IndexSet.parse(job.status().path("completedIndexes").asText(""), completions);
+    var failedBefore = IndexSet.parse(job.status().path("failedIndexes").asText(""), completions);
+    // An index can have several pods. A result in the status is final; of two new ones, the success counts.
     var succeeded = before.plus(IndexSet.of(observed.pods().stream()
         .filter(pod -> pod.hasSucceeded() && observed.isTracked(pod) && job.hasIndex(pod.index()))
         .map(pod -> pod.index().getAsInt())
+        .filter(index -> !failedBefore.has(index))
         .toList()));
     if (job.backoffLimitPerIndex().isEmpty()) {
       return new IndexTally(before, succeeded, Optional.empty(), Map.of());
     }
-    var failed = IndexSet.parse(job.status().path("failedIndexes").asText(""), completions)
+    var failed = failedBefore
         .plus(IndexSet.of(observed.pods().stream()
             .filter(pod -> observed.isTracked(pod) && job.hasIndex(pod.index()) && failsIndex(job, pod))
             .map(pod -> pod.index().getAsInt())
+            .filter(index -> !succeeded.has(index))
             .toList()));
     var occupied = indexes(active).plus(succeeded).plus(failed);
     return new IndexTally(before, succeeded, Optional.of(failed), awaiting(observed, occupied));

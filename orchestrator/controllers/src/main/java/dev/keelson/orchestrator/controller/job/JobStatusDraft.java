@@ -143,7 +143,7 @@ final class JobStatusDraft {
       if (!uncounted.succeeded().contains(pod.uid())) {
         succeeded.add(pod.uid());
       }
-    } else if (observed.job().hasIndex(pod.index())) {
+    } else if (observed.job().hasIndex(pod.index()) && tally.indexes().succeeded().has(pod.index().getAsInt())) {
       indexes.add(pod.index().getAsInt());
     }
   }

@@ -77,6 +77,17 @@ class JobStatusDraftTest {
   }
 
   @Test
+  void an_index_is_either_completed_or_failed() {
+    var job = job("completionMode: 'Indexed', parallelism: 4, completions: 4, backoffLimitPerIndex: 0",
+        "completedIndexes: '0', failedIndexes: '1', succeeded: 1");
+    var draft = open(job, Optional.empty(), pod("a", "Failed index=0"), pod("b", "Succeeded index=1"),
+        pod("c", "Failed index=2"), pod("d", "Succeeded index=2"));
+    assertEquals("0,2", draft.status().path("completedIndexes").asText());
+    assertEquals("1", draft.status().path("failedIndexes").asText());
+    assertEquals(Set.of("a", "b", "c", "d"), uids(draft));
+  }
+
+  @Test
   void the_last_failure_of_an_index_waits_for_its_successor() {
     var job = job("completionMode: 'Indexed', parallelism: 3, completions: 3, backoffLimitPerIndex: 2", "");
     var failed = pod("a", "Failed index=0 failures=0");
