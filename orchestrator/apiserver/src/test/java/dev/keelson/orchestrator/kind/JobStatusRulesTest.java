@@ -22,6 +22,8 @@ class JobStatusRulesTest {
       uncountedTerminatedPods: {succeeded: [a], failed: [a]} | failed[0]: Duplicate value
       completionTime: '2026-01-01T00:00:00Z' | there is no Complete=True condition
       conditions: [{type: Failed, status: 'True'}] | without the FailureTarget=true condition
+      terminating: 1, conditions: [{type: Failed, status: 'True'}] | terminating>0 is invalid for finished job
+      uncountedTerminatedPods: {failed: [a]}, conditions: [{type: Failed, status: 'True'}] | must be empty for finished
       """)
   void an_inconsistent_status_is_refused_after_1_32(String status, String error) {
     var errors = JOBS.status(job("", ""), job("", status));
