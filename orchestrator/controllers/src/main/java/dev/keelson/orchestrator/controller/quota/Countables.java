@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class Countables {
   private static final List<ResourceType> USUAL = List.of(ResourceTypes.PODS, ResourceTypes.SERVICES,
       ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ResourceTypes.CONFIG_MAPS, ResourceTypes.SECRETS,
-      ResourceTypes.REPLICATION_CONTROLLERS, ResourceTypes.RESOURCE_QUOTAS, ResourceTypes.RESOURCE_CLAIMS);
+      ResourceTypes.REPLICATION_CONTROLLERS, ResourceTypes.RESOURCE_QUOTAS);
 
   private final ApiClient client;
   private final Informers informers;

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.controller.Controller;
@@ -21,6 +22,7 @@ import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,12 +81,13 @@ public final class QuotaController implements Controller {
     });
     countables.follow(type -> follow(sources, type), type -> {
       follow(sources, type);
+      Runnable recount = () -> quotas.all().forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING));
+      if (type.toString().equals(ResourceTypes.RESOURCE_CLAIMS.toString())) {
+        sources.on(ResourceTypes.DEVICE_CLASSES, (_, _) -> recount.run());
+      }
       // There are no events for objects that were deleted before their kind was watched.
-      var _ = informers.synced().thenRun(
-          () -> quotas.all().stream().map(ObjectKey::of).forEach(quota -> sources.wakeAfter(quota, GATHERING)));
+      var _ = informers.synced().thenRun(recount);
     });
-    sources.on(ResourceTypes.DEVICE_CLASSES,
-        (_, _) -> quotas.all().forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING)));
     sources.every(RECOUNT, () -> quotas.all().stream().map(ObjectKey::of));
   }
 
@@ -145,9 +148,16 @@ public final class QuotaController implements Controller {
   }
 
   private DeviceLookup devices() {
-    return new DeviceLookup(name -> informers.of(ResourceTypes.DEVICE_CLASSES).get(ObjectKey.of(name)),
+    var classes = new HashMap<String, Optional<ObjectNode>>();
+    return new DeviceLookup(name -> classes.computeIfAbsent(name, this::deviceClass),
         claim -> DeviceLookup.owner(claim, name -> pods.get(new ObjectKey(Metadata.namespace(claim), name)))
             .filter(pod -> pod.at(EXTENDED_CLAIM).asText().equals(Metadata.name(claim))));
+  }
+
+  /** Their cache may not be complete yet, and this controller's role allows no {@code get}. */
+  private Optional<ObjectNode> deviceClass(String name) {
+    return client.list(ResourceTypes.DEVICE_CLASSES, Selection.ALL).items().stream()
+        .filter(each -> Metadata.name(each).equals(name)).findFirst();
   }
 
   private void write(ObjectNode quota, Amounts used) {

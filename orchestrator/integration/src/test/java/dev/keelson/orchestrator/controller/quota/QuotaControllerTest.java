@@ -89,6 +89,27 @@ class QuotaControllerTest {
     }
   }
 
+  @Test
+  void claims_count_under_the_extended_resource_name_while_their_class_has_it() {
+    try (var api = LiveApi.start(directory)) {
+      var client = api.admin();
+      client.create(ResourceTypes.DEVICE_CLASSES, "",
+          Yaml.object("{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}"));
+      client.create(ResourceTypes.RESOURCE_CLAIMS, "default", Yaml.object("""
+          metadata: {name: two, namespace: default}
+          spec: {devices: {requests: [{name: r, exactly: {deviceClassName: gpu, count: 2}}]}}
+          """));
+      client.create(ResourceTypes.RESOURCE_QUOTAS, "default",
+          Yaml.object("{metadata: {name: q, namespace: default}, spec: {hard: {requests.example.com/gpu: 4}}}"));
+      api.run("resourcequota-controller", 1, QuotaController::new);
+      var eventually = new Eventually(api, ResourceTypes.RESOURCE_QUOTAS);
+      awaitUsed(eventually, client, "{\"requests.example.com/gpu\":\"2\"}");
+
+      client.delete(ResourceTypes.DEVICE_CLASSES, ObjectKey.of("gpu"), Deletion.usual());
+      awaitUsed(eventually, client, "{\"requests.example.com/gpu\":\"0\"}");
+    }
+  }
+
   /** Its node is lost, so nobody ends it; its successor must not wait for that. */
   @Test
   void a_pod_that_should_be_gone_for_long_uses_nothing() {
