@@ -32,3 +32,5 @@
   StatefulSet: [49, 63, 71, 77, 95]
   ValidatingAdmissionPolicy: [3, 9]
   VolumeAttachment: [7]
+"976387347":
+  Service: [1]

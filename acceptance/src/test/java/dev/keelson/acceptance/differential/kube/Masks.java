@@ -17,7 +17,7 @@ final class Masks {
       TIME, "TIME",
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"), "UID",
       Pattern.compile("10\\.96\\.\\d+\\.\\d+"), "CLUSTER-IP",
-      Pattern.compile("(?<=odePort\":)3[0-2]\\d{3}\\b"), "30000",
+      Pattern.compile("(?<=odePort\"?:)3[0-2]\\d{3}\\b"), "30000",
       Pattern.compile("(?<=Invalid value: )3[0-2]\\d{3}\\b"), "30000",
       Pattern.compile("(?<=kube-api-access-)[a-z0-9]{5}\\b"), "RANDOM",
       Pattern.compile("(?<=ResourceVersion in record \\()\\d+"), "VERSION",
