@@ -10,19 +10,27 @@ import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The registered device plugins of a node, and the devices that they list. Reading never blocks. */
+/**
+ * The registered device plugins of a node, and the devices that they list.
+ *
+ * <p>Any thread. The monitor guards every change; readers use an immutable snapshot and never block. Each plugin has a
+ * thread that receives its device lists. One timer thread ends grace periods and runs the listeners. Neither a call to
+ * a plugin nor a listener runs under the monitor.
+ */
 public final class DevicePlugins implements PluginHandler, AutoCloseable {
   /** The type with which they register in the plugin registry. */
   public static final String PLUGIN_TYPE = "DevicePlugin";
@@ -37,16 +45,19 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   private final ResourceNames names;
   private final Counts registrations =
       new Counts("kubelet_device_plugin_registration_total", "Registrations of device plugins.", "resource_name");
-  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-  private final Semaphore changes = new Semaphore(0);
-  private final Thread notifier = Worker.thread("device changes", this::notifyListeners);
+  /** Discards the tasks that are scheduled after {@link #close}. */
+  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+      1, Thread.ofVirtual().name("device timer").factory(), new ThreadPoolExecutor.DiscardPolicy());
 
-  /** This and the following fields change only under the monitor. */
-  private final Map<String, Resource> resources = new ConcurrentHashMap<>();
+  /** The snapshot, by name. */
+  private volatile Map<String, Resource> resources = Map.of();
   /** By resource, the instance that registered last. It may not have listed its devices yet. */
   private final Map<String, PluginConnection> connections = new HashMap<>();
-  /** By resource, the thread that waits for the end of its grace period. */
-  private final Map<String, Thread> expiries = new HashMap<>();
+  /** By resource, the end of its grace period. */
+  private final Map<String, ScheduledFuture<?>> expiries = new HashMap<>();
+  private final List<Runnable> listeners = new ArrayList<>();
+  private boolean changedSinceNotice;
+  private boolean noticeScheduled;
   private boolean closed;
 
   /**
@@ -64,26 +75,34 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   public DevicePlugins(Path directory, Timeouts timeouts) throws IOException {
     this.timeouts = timeouts;
     this.names = new ResourceNames(directory);
+    timer.setRemoveOnCancelPolicy(true);
     names.read().forEach(this::remember);
-    notifier.start();
   }
 
-  /** The listener runs on another thread after devices, their health or their plugin have changed. */
-  public void onChange(Runnable listener) {
+  /** The listener runs on the timer thread after devices, their health or their plugin have changed. */
+  public synchronized void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
   private void notifyListeners() {
-    try {
-      while (true) {
-        changes.acquire();
-        changes.drainPermits();
-        listeners.forEach(Runnable::run);
-        Thread.sleep(NOTICE_PAUSE);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+    for (var listener : dueListeners()) {
+      var _ = Worker.attempt("report a change of devices", listener);
     }
+  }
+
+  /** A notice schedules the next one, which covers all changes during the pause. Without a change, the timer rests. */
+  private synchronized List<Runnable> dueListeners() {
+    if (!changedSinceNotice) {
+      noticeScheduled = false;
+      return List.of();
+    }
+    changedSinceNotice = false;
+    var _ = after(NOTICE_PAUSE, this::notifyListeners);
+    return List.copyOf(listeners);
+  }
+
+  private ScheduledFuture<?> after(Duration delay, Runnable task) {
+    return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   @Override
@@ -154,27 +173,30 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     }
   }
 
-  private void put(Resource resource) {
-    if (resource.equals(resources.put(resource.name(), resource))) {
+  private synchronized void put(Resource resource) {
+    var name = resource.name();
+    var next = new HashMap<>(resources);
+    if (resource.equals(next.put(name, resource))) {
       return;
     }
-    Optional.ofNullable(expiries.remove(resource.name())).ifPresent(Thread::interrupt);
-    if (resource.plugin().isEmpty() && !resource.expired()) {
-      expiries.put(resource.name(), Thread.ofVirtual().name("device grace").start(() -> expire(resource)));
+    resources = Map.copyOf(next);
+    var obsolete = resource.plugin().isEmpty() && !resource.expired()
+        ? expiries.put(name, after(timeouts.grace(), () -> expire(name))) : expiries.remove(name);
+    if (obsolete != null) {
+      obsolete.cancel(false);
     }
-    changes.release();
+    changedSinceNotice = true;
+    if (!noticeScheduled) {
+      noticeScheduled = true;
+      timer.execute(this::notifyListeners);
+    }
   }
 
-  private void expire(Resource away) {
-    try {
-      Thread.sleep(timeouts.grace());
-    } catch (InterruptedException back) {
-      return;
-    }
-    synchronized (this) {
-      if (expiries.remove(away.name(), Thread.currentThread())) {
-        put(away.afterGrace());
-      }
+  private synchronized void expire(String name) {
+    // While this task waited for the monitor, the plugin may have returned, and even stopped again.
+    var current = expiries.get(name);
+    if (current != null && current.getDelay(TimeUnit.NANOSECONDS) <= 0) {
+      find(name).map(Resource::afterGrace).ifPresent(this::put);
     }
   }
 
@@ -190,7 +212,9 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   }
 
   private synchronized void forget(Resource resource) {
-    if (resources.remove(resource.name(), resource)) {
+    var next = new HashMap<>(resources);
+    if (next.remove(resource.name(), resource)) {
+      resources = Map.copyOf(next);
       names.remove(resource.name());
       registrations.remove(resource.name());
     }
@@ -233,8 +257,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    notifier.interrupt();
-    expiries.values().forEach(Thread::interrupt);
+    timer.shutdownNow();
     expiries.clear();
     connections.values().forEach(PluginConnection::close);
     connections.clear();

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -317,6 +318,20 @@ final class DevicePluginsTest {
     restart(LONG, LONG);
     assertEquals(Map.of(), plugins.counts());
     assertEquals(Map.of(), allocate(pod("r", 1)));
+  }
+
+  @Test
+  void listeners_see_the_last_change_even_if_one_of_them_fails() {
+    var seen = new AtomicInteger();
+    plugins.onChange(() -> {
+      throw new IllegalStateException("a failing listener");
+    });
+    plugins.onChange(() -> seen.set(plugins.counts().size()));
+    plugins.remember("example.com/a");
+    await(() -> seen.get() == 1);
+    plugins.remember("example.com/b");
+    plugins.remember("example.com/c");
+    await(() -> seen.get() == 3);
   }
 
   @Test
