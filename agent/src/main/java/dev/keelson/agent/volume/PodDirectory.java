@@ -1,5 +1,7 @@
 package dev.keelson.agent.volume;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.nio.file.Path;
 
 /**
@@ -9,6 +11,10 @@ import java.nio.file.Path;
  * @param directory named by the pod's uid
  */
 record PodDirectory(Path directory) {
+  static PodDirectory of(Path pods, ObjectNode pod) {
+    return new PodDirectory(pods.resolve(Metadata.uid(pod)));
+  }
+
   /** Where a volume is; {@code kind} is such as {@code empty-dir}. */
   Path volume(String kind, String name) {
     return directory.resolve("volumes").resolve("kubernetes.io~" + kind).resolve(name);

@@ -2,6 +2,7 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,12 @@ final class UsedVolumes {
   static List<JsonNode> addedBy(JsonNode pod, JsonNode container) {
     var made = atStart(pod);
     return usedBy(pod, Stream.of(container)).stream().filter(volume -> !made.contains(volume)).toList();
+  }
+
+  /** The volume with this name, whether or not it is used. */
+  static Optional<JsonNode> named(JsonNode pod, String name) {
+    return pod.path("spec").path("volumes").valueStream().filter(volume -> volume.path("name").asText().equals(name))
+        .findFirst();
   }
 
   /** Whether an init or main container has the volume in this list: {@code volumeMounts} or {@code volumeDevices}. */

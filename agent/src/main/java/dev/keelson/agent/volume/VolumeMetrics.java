@@ -31,12 +31,12 @@ import org.slf4j.LoggerFactory;
 public final class VolumeMetrics {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeMetrics.class);
 
-  private final Volumes volumes;
+  private final VolumeStatistics volumes;
   private final ClaimUsage usage;
 
   /** @param executor counts the files of claims, one task at a time */
   public VolumeMetrics(Volumes volumes, InstantSource clock, Executor executor) {
-    this.volumes = volumes;
+    this.volumes = volumes.statistics();
     this.usage = new ClaimUsage(clock, executor);
   }
 
@@ -63,7 +63,7 @@ public final class VolumeMetrics {
     families.add(Family.labelled("volume_manager_total_volumes", Family.Kind.GAUGE,
         "Volumes that pods need, and that are set up.", () -> totals));
     families.addAll(statistics(claims, reported(pods)));
-    families.add(volumes.drivers().metrics());
+    families.add(volumes.csi().drivers().metrics());
     return families;
   }
 

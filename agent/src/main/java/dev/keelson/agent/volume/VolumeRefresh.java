@@ -9,16 +9,57 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the files of one pod's volumes up to date. The caller holds the pod's lock. */
-record VolumeRefresh(VolumeKinds kinds, Reporting reporting) {
+/** Brings the files of volumes up to date, under their pod's lock. {@link Updates} decides when. Any thread. */
+record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, VolumeKinds kinds, Nfs nfs,
+    VolumeRemoval removal, Reporting reporting) {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRefresh.class);
 
+  /**
+   * Skips a pod that is busy, which may last long if the pod has many files.
+   *
+   * @param turn how long the next pod waits for the previous one, whose update then continues in the background
+   */
+  void updateAll(Duration turn) throws InterruptedException {
+    for (var pod : updates.pods()) {
+      if (busy.tryLock(Metadata.uid(pod))) {
+        var _ = Thread.ofVirtual().name("volume update").start(() -> updateAndUnlock(pod)).join(turn);
+      }
+    }
+  }
+
+  void update(ObjectNode pod) {
+    if (nfs.isMounting(PodDirectory.of(pods, pod))) {
+      return; // all other pods would wait for its server; the periodic round makes up for it
+    }
+    try {
+      busy.lock(Metadata.uid(pod));
+      updateAndUnlock(pod);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void updateAndUnlock(ObjectNode pod) {
+    try {
+      if (Files.isDirectory(PodDirectory.of(pods, pod).directory()) && !removal.isPending(Metadata.uid(pod))) {
+        all(PodDirectory.of(pods, pod), pod);
+      } else { // it has gone meanwhile, or is not there yet
+        updates.forget(Metadata.uid(pod));
+      }
+    } finally {
+      busy.unlock(Metadata.uid(pod));
+    }
+  }
+
   /** What cannot be read now stays as it is, whatever the reason: the pod's other volumes wait behind it. */
-  void all(PodDirectory directory, ObjectNode pod) {
+  private void all(PodDirectory directory, ObjectNode pod) {
     for (var volume : UsedVolumes.all(pod)) {
       try {
         kinds.of(volume).refresh(directory, pod, volume);
@@ -33,8 +74,28 @@ record VolumeRefresh(VolumeKinds kinds, Reporting reporting) {
     }
   }
 
+  /** Tries all pods, and then throws the first failure. */
+  void renewTokens() throws IOException, InterruptedException {
+    var failures = new ArrayList<String>();
+    for (var pod : updates.pods()) {
+      busy.lock(Metadata.uid(pod));
+      try {
+        if (!removal.isPending(Metadata.uid(pod))) {
+          tokens(PodDirectory.of(pods, pod), pod);
+        }
+      } catch (ConfigFailure | IOException | RuntimeException failed) {
+        failures.add("pod " + Metadata.name(pod) + " keeps its token: " + failed.getMessage());
+      } finally {
+        busy.unlock(Metadata.uid(pod));
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new IOException(failures.getFirst());
+    }
+  }
+
   /** Only the volumes with service account tokens. Throws if one keeps its old token. */
-  void tokens(PodDirectory directory, ObjectNode pod) throws ConfigFailure, IOException, InterruptedException {
+  private void tokens(PodDirectory directory, ObjectNode pod) throws ConfigFailure, IOException, InterruptedException {
     if (List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText())) {
       return;
     }

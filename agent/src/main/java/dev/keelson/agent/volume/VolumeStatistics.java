@@ -1,0 +1,62 @@
+package dev.keelson.agent.volume;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.csi.mount.CsiVolumes;
+import dev.keelson.agent.csi.mount.VolumeStats;
+import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.linux.Space;
+import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.agent.volume.files.Mounting;
+import dev.keelson.orchestrator.object.Metadata;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the state and the usage of volumes. Any thread; takes no pod's lock. */
+record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, NfsStatistics nfsStatistics,
+    Linux linux, StorageOperations operations) {
+  /** Kubelet's name for the type of a volume that has no driver. */
+  Optional<String> plugin(ObjectNode pod, JsonNode volume) {
+    return nfs.has(PodDirectory.of(pods, pod), volume) ? Optional.of(StorageOperations.NFS)
+        : StorageOperations.plugin(volume);
+  }
+
+  /** Where a volume is; empty unless it is set up. */
+  Optional<Path> prepared(ObjectNode pod, JsonNode volume) {
+    try {
+      var directory = PodDirectory.of(pods, pod);
+      var place = kinds.of(volume).place(directory, volume);
+      boolean present = nfs.has(directory, volume) ? new Mounting(linux).isMounted(place)
+          : Files.isDirectory(directory.directory()) && Files.exists(place);
+      return present ? Optional.of(place) : Optional.empty();
+    } catch (ConfigFailure | IOException | RuntimeException absent) {
+      return Optional.empty();
+    }
+  }
+
+  Map<String, List<MeasuredVolume>> measured(Collection<ObjectNode> known) {
+    var statistics = new HashMap<String, Map<String, VolumeStats>>();
+    csi.statistics().forEach((uid, byName) -> statistics.put(uid, new HashMap<>(byName)));
+    nfsStatistics.of(known)
+        .forEach((key, stats) -> statistics.computeIfAbsent(key.podUid(), _ -> new HashMap<>()).put(key.name(), stats));
+    var measured = new HashMap<String, List<MeasuredVolume>>();
+    for (var pod : known) {
+      statistics.getOrDefault(Metadata.uid(pod), Map.of()).forEach((name, stats) -> {
+        var claim = UsedVolumes.named(pod, name).filter(Claim::isClaim).map(volume -> Claim.name(pod, volume));
+        measured.computeIfAbsent(Metadata.uid(pod), _ -> new ArrayList<>()).add(new MeasuredVolume(name, claim, stats));
+      });
+    }
+    return measured;
+  }
+
+  Space space(Path path) throws IOException {
+    return linux.space(path);
+  }
+}
