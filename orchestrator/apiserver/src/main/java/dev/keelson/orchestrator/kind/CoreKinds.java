@@ -97,7 +97,7 @@ final class CoreKinds {
           CoreDefaults::secret, ConfigRules.SECRET,
           SelectableFields.of("type"), CoreColumns.SECRET, Strategy.PLAIN),
       kind(CORE, "ServiceAccount",
-          Defaults.NONE, KindRules.NONE, NAMES, CoreColumns.SERVICE_ACCOUNT,
+          Defaults.NONE, ConfigRules.SERVICE_ACCOUNT, NAMES, CoreColumns.SERVICE_ACCOUNT,
           Strategy.PLAIN.without(OffFeatures::dropOfAccount)),
       kind(CORE, "Service",
           withStatus(ServiceDefaults::service), NetworkRules.SERVICE,

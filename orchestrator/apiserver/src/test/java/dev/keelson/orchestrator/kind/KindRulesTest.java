@@ -3,7 +3,11 @@ package dev.keelson.orchestrator.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.rules.Rules;
+import dev.keelson.orchestrator.rules.check.KindRules;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +20,14 @@ final class KindRulesTest {
     var kind = parts[1].substring(parts[1].indexOf('/') + 1);
     var rules = parts[0].equals("ns") ? RuleErrors.namespaced(group, kind) : RuleErrors.cluster(group, kind);
     return rules.in(Release.V1_32); // ApiDifferentialIT has the answers of later releases
+  }
+
+  @Test
+  void a_custom_kind_does_not_get_the_rules_of_a_built_in_kind_with_the_same_name() {
+    var object = Yaml.object("{kind: StatefulSet, metadata: {name: a.b, namespace: default}}");
+    assertEquals(List.of(), Rules.of(Release.LATEST).create(KindRules.NONE, true, object));
+    assertTrue(RuleErrors.namespaced("apps", "StatefulSet").created("{metadata: {name: a.b}}")
+        .contains("metadata.name: Invalid value"));
   }
 
   @ParameterizedTest(name = "{0} {1}")

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Metadata;
+import dev.keelson.orchestrator.rules.check.MetadataRule;
 import dev.keelson.orchestrator.rules.network.StrictAddresses;
 import dev.keelson.orchestrator.rules.pod.PodChanges;
 import dev.keelson.orchestrator.rules.pod.PodResizes;
@@ -18,23 +19,12 @@ import dev.keelson.orchestrator.value.NameRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Validates an object by the rules of its kind and those for all kinds. Returns the errors for {@link
  * dev.keelson.orchestrator.status.Refusals#invalid}, or none.
  */
 public final class Rules {
-  /** Of these, an update validates {@code generateName} by the kind's own rule too. */
-  private static final Set<String> NAMES_RECHECKED =
-      Set.of("CSINode", "CSIStorageCapacity", "ClusterRole", "ClusterRoleBinding", "ConfigMap", "ControllerRevision",
-          "DeviceClass", "EndpointSlice", "Endpoints", "FlowSchema", "IPAddress", "Ingress", "IngressClass", "Job",
-          "LimitRange", "MutatingWebhookConfiguration", "Namespace", "NetworkPolicy", "Node", "PersistentVolume",
-          "PersistentVolumeClaim", "Pod", "PriorityLevelConfiguration", "ReplicationController", "ResourceClaim",
-          "ResourceClaimTemplate", "Role", "RoleBinding", "RuntimeClass", "Secret", "ServiceAccount", "StorageClass",
-          "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration",
-          "VolumeAttachment", "VolumeAttributesClass");
-
   private final Release release;
   private final boolean lenient;
 
@@ -56,21 +46,18 @@ public final class Rules {
   public List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
     var value = value(object, errors);
-    if (rules.metadataLast()) {
+    if (rules.has(MetadataRule.CHECKED_LAST)) {
       rules.check().on(value);
     }
     if (errors.isEmpty()) {
-      // A StatefulSet's name is part of the host names of its pods.
-      var names = value.exact() && value.at("kind").is("StatefulSet") ? NameRule.LABEL : names(rules);
+      var names = value.exact() && rules.has(MetadataRule.HOST_NAME) ? NameRule.LABEL : names(rules);
       Metadata.created(value.at("metadata"), names, namespaced);
       finalizers(rules, value);
     }
-    if (!rules.metadataLast()) {
+    if (!rules.has(MetadataRule.CHECKED_LAST)) {
       rules.check().on(value);
     }
-    // This kind has no rule for names, and the one for all objects applies only when everything else is valid.
-    if (value.exact() && value.at("kind").is("CertificateSigningRequest")
-        && !errors.stream().allMatch(Rules::isInvalidName)) {
+    if (value.exact() && rules.has(MetadataRule.NAME_CHECKED_LAST) && !errors.stream().allMatch(Rules::isInvalidName)) {
       errors.removeIf(Rules::isInvalidName);
     }
     return errors;
@@ -79,7 +66,7 @@ public final class Rules {
   private void changedPrefix(KindRules rules, FieldValue now, FieldValue before) {
     var prefix = now.at("metadata", "generateName");
     if (now.exact() && !prefix.blank() && !prefix.sameAs(before.at("metadata", "generateName"))
-        && NAMES_RECHECKED.contains(now.at("kind").text())) {
+        && rules.has(MetadataRule.PREFIX_RECHECKED)) {
       prefix.invalid(names(rules).prefixProblems(prefix.text()));
     }
   }
@@ -100,11 +87,10 @@ public final class Rules {
   /** Of an object whose status is to be written; the rest has been taken from the old one. */
   public List<FieldError> status(KindRules rules, ObjectNode object, ObjectNode old) {
     return changed(object, old, (now, before) -> {
-      // Kubernetes does not validate a CronJob's status, and validates a VolumeAttachment's like the whole object.
-      if (now.exact() && !now.at("kind").is("CronJob")) {
+      if (now.exact() && !rules.has(MetadataRule.STATUS_IGNORES_FINALIZERS)) {
         finalizers(rules, now);
       }
-      if (now.at("kind").is("VolumeAttachment")) {
+      if (rules.has(MetadataRule.STATUS_RECHECKS_PREFIX)) {
         changedPrefix(rules, now, before);
       }
       rules.status().on(now, before);
@@ -161,7 +147,7 @@ public final class Rules {
   }
 
   private static void finalizers(KindRules rules, FieldValue object) {
-    if (!rules.anyFinalizers()) {
+    if (!rules.has(MetadataRule.ANY_FINALIZERS)) {
       Metadata.qualifiedFinalizers(object.at("metadata"));
     }
   }

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.config;
 
+import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
+
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.value.NameRule;
@@ -7,12 +9,16 @@ import dev.keelson.orchestrator.value.NameRule;
 /** The rules of namespaces, nodes, configuration, limits and events. */
 public final class ConfigRules {
   public static final KindRules NAMESPACE = KindRules.of(Namespaces::check)
-      .named(NameRule.LABEL).changing(Change.NONE).status(Namespaces::statusChanged);
-  public static final KindRules NODE = KindRules.of(Nodes::created).changing(Nodes::changed).status(Nodes::changed);
+      .named(NameRule.LABEL).changing(Change.NONE).status(Namespaces::statusChanged).with(PREFIX_RECHECKED);
+  public static final KindRules NODE = KindRules.of(Nodes::created).changing(Nodes::changed).status(Nodes::changed)
+      .with(PREFIX_RECHECKED);
   public static final KindRules BINDING = KindRules.of(Nodes::binding);
-  public static final KindRules CONFIG_MAP = KindRules.of(Maps::configMap).changing(Maps::configMapChanged);
-  public static final KindRules SECRET = KindRules.of(Maps::secret).changing(Maps::secretChanged);
-  public static final KindRules LIMIT_RANGE = KindRules.of(LimitRanges::check);
+  public static final KindRules CONFIG_MAP = KindRules.of(Maps::configMap).changing(Maps::configMapChanged)
+      .with(PREFIX_RECHECKED);
+  public static final KindRules SECRET = KindRules.of(Maps::secret).changing(Maps::secretChanged)
+      .with(PREFIX_RECHECKED);
+  public static final KindRules SERVICE_ACCOUNT = KindRules.NONE.with(PREFIX_RECHECKED);
+  public static final KindRules LIMIT_RANGE = KindRules.of(LimitRanges::check).with(PREFIX_RECHECKED);
   public static final KindRules RESOURCE_QUOTA =
       KindRules.of(Quotas::check, Quotas::changed).status(Quotas::statusChanged);
   public static final KindRules EVENT = KindRules.of(Events::check).withGenericMetadata();

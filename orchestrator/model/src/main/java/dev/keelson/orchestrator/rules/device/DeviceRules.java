@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.device;
 
+import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
+
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.ClaimTemplates;
@@ -11,10 +13,12 @@ import dev.keelson.orchestrator.rules.check.Values;
 public final class DeviceRules {
   private static final Change SAME_SPEC = Values.unchanging("spec");
 
-  public static final KindRules DEVICE_CLASS = KindRules.of(DeviceRules::deviceClass);
+  public static final KindRules DEVICE_CLASS = KindRules.of(DeviceRules::deviceClass).with(PREFIX_RECHECKED);
   public static final KindRules RESOURCE_CLAIM =
-      KindRules.of(claim -> ClaimSpecs.check(claim.at("spec")), SAME_SPEC).status(ClaimStatuses::changed);
-  public static final KindRules RESOURCE_CLAIM_TEMPLATE = KindRules.of(DeviceRules::template, SAME_SPEC);
+      KindRules.of(claim -> ClaimSpecs.check(claim.at("spec")), SAME_SPEC).status(ClaimStatuses::changed)
+          .with(PREFIX_RECHECKED);
+  public static final KindRules RESOURCE_CLAIM_TEMPLATE = KindRules.of(DeviceRules::template, SAME_SPEC)
+      .with(PREFIX_RECHECKED);
   public static final KindRules RESOURCE_SLICE = KindRules.of(slice -> Slices.check(slice.at("spec")),
       (slice, old) -> Slices.changed(slice.at("spec"), old.at("spec")));
 

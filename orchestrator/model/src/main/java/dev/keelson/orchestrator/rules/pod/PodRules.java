@@ -1,12 +1,14 @@
 package dev.keelson.orchestrator.rules.pod;
 
+import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
+
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 
 /** The rules of pods and PodTemplates. */
 public final class PodRules {
   public static final KindRules POD =
-      KindRules.of(Pods::created).changing(PodChanges::changed).status(PodStatuses::changed);
+      KindRules.of(Pods::created).changing(PodChanges::changed).status(PodStatuses::changed).with(PREFIX_RECHECKED);
   public static final KindRules POD_TEMPLATE = KindRules.of(template -> PodSpecs.template(template.at("template")));
 
   private PodRules() {}

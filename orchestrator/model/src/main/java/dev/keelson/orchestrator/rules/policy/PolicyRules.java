@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.policy;
 
+import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
+
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Values;
 
@@ -10,7 +12,8 @@ public final class PolicyRules {
   public static final KindRules POD_DISRUPTION_BUDGET =
       KindRules.of(Budgets::budget).status(Budgets::budgetStatus).withGenericMetadata();
   public static final KindRules PRIORITY_CLASS = KindRules.of(Budgets::priority).changing(Budgets::priorityChanged);
-  public static final KindRules RUNTIME_CLASS = KindRules.of(Budgets::runtime, Values.unchanging("handler"));
+  public static final KindRules RUNTIME_CLASS = KindRules.of(Budgets::runtime, Values.unchanging("handler"))
+      .with(PREFIX_RECHECKED);
   public static final KindRules LEASE = KindRules.of(Budgets::lease);
 
   private PolicyRules() {}

@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
+import static dev.keelson.orchestrator.rules.check.MetadataRule.STATUS_RECHECKS_PREFIX;
+
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Values;
@@ -7,18 +10,23 @@ import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 
 /** The rules of volumes, claims, classes and drivers. */
 public final class StorageRules {
-  public static final KindRules PERSISTENT_VOLUME = KindRules.of(PersistentVolumes::check, PersistentVolumes::changed);
+  public static final KindRules PERSISTENT_VOLUME = KindRules.of(PersistentVolumes::check, PersistentVolumes::changed)
+      .with(PREFIX_RECHECKED);
   public static final KindRules PERSISTENT_VOLUME_CLAIM =
-      KindRules.of(VolumeClaims::check).changing(Claims::changed).status(Claims::statusChanged);
-  public static final KindRules STORAGE_CLASS = KindRules.of(StorageClasses::check, StorageClasses::changed);
+      KindRules.of(VolumeClaims::check).changing(Claims::changed).status(Claims::statusChanged).with(PREFIX_RECHECKED);
+  public static final KindRules STORAGE_CLASS = KindRules.of(StorageClasses::check, StorageClasses::changed)
+      .with(PREFIX_RECHECKED);
   public static final KindRules VOLUME_ATTRIBUTES_CLASS =
-      KindRules.of(VolumeAttributes::check, VolumeAttributes::changed);
+      KindRules.of(VolumeAttributes::check, VolumeAttributes::changed).with(PREFIX_RECHECKED);
   public static final KindRules VOLUME_ATTACHMENT =
-      KindRules.of(Attachments::created).changing(Attachments::changed);
+      KindRules.of(Attachments::created).changing(Attachments::changed).with(PREFIX_RECHECKED)
+          .with(STATUS_RECHECKS_PREFIX);
   public static final KindRules CSI_DRIVER = KindRules.of(StorageClasses::driver, StorageClasses::driverChanged);
-  public static final KindRules CSI_NODE = KindRules.of(StorageClasses::node, StorageClasses::nodeChanged);
+  public static final KindRules CSI_NODE = KindRules.of(StorageClasses::node, StorageClasses::nodeChanged)
+      .with(PREFIX_RECHECKED);
   public static final KindRules CSI_STORAGE_CAPACITY =
-      KindRules.of(StorageClasses::capacity, Values.unchanging("nodeTopology", "storageClassName"));
+      KindRules.of(StorageClasses::capacity, Values.unchanging("nodeTopology", "storageClassName"))
+          .with(PREFIX_RECHECKED);
 
   private StorageRules() {}
 
