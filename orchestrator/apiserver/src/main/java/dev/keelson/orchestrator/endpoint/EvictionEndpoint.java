@@ -61,14 +61,14 @@ final class EvictionEndpoint implements Endpoint {
     if (call.release().atLeast(Release.V1_33)) {
       checkOptions(call, eviction.path("deleteOptions"), options.dryRun());
     }
+    boolean dry = options.dryRun() || !eviction.at("/deleteOptions/dryRun").isEmpty();
     // Unlike a deletion, an eviction takes an empty version for none, except in a dry run.
-    if (eviction.at("/deleteOptions/preconditions") instanceof ObjectNode preconditions && !options.dryRun()
-        && eviction.at("/deleteOptions/dryRun").isEmpty() && preconditions.path("resourceVersion").asText().isEmpty()) {
+    if (eviction.at("/deleteOptions/preconditions") instanceof ObjectNode preconditions && !dry
+        && preconditions.path("resourceVersion").asText().isEmpty()) {
       preconditions.remove("resourceVersion");
     }
     var deleteOptions = DeleteOptions.of(
         Optional.of(eviction.path("deleteOptions")).filter(JsonNode::isObject), call.query(), call.release());
-    boolean dry = options.dryRun() || deleteOptions.dryRun();
     evict(Writer.write(call, served, dry, deleteOptions.given(), ""), served, deleteOptions, dry);
     call.reply(201, StatusJson.created());
   }
