@@ -425,7 +425,7 @@ enum AcceptedDifference {
   QOS_OF_EMPTY_POD_RESOURCES {
     @Override
     Pair remove(Pair pair) {
-      return pair.ours().body().at("/spec/resources").equals(Json.object()) ? withRealQos(pair, "BestEffort") : pair;
+      return pair.ours().body().at("/spec/resources").equals(Json.object()) ? withRealQos(pair) : pair;
     }
   },
 
@@ -597,11 +597,11 @@ enum AcceptedDifference {
     return Stream.of("manager", "operation", "subresource").map(entry::path).toList();
   }
 
-  /** Gives Keelson's pod the class of the real one, if that matches the regular expression. */
-  private static Pair withRealQos(Pair pair, String expected) {
+  /** Gives Keelson's pod the class of the real one, if that is BestEffort. */
+  private static Pair withRealQos(Pair pair) {
     JsonNode body = pair.ours().body().deepCopy();
     var real = pair.real().body().at("/status/qosClass").asText();
-    if (body.path("status").has("qosClass") && real.matches(expected)) {
+    if (body.path("status").has("qosClass") && real.equals("BestEffort")) {
       body.withObject("/status").put("qosClass", real);
     }
     return new Pair(pair.real(), pair.ours().with(body));
