@@ -23,7 +23,7 @@ public final class NodeUsagePage {
   private static final int SAMPLES_MAX = 240;
 
   private final Agents agents;
-  private final NodeFigures figures;
+  private final NodeSummaries summaries;
   private final Access access;
 
   /** How a node's history is read. */
@@ -33,9 +33,9 @@ public final class NodeUsagePage {
     byte[] history(String node) throws IOException;
   }
 
-  public NodeUsagePage(Agents agents, NodeFigures figures, Access access) {
+  public NodeUsagePage(Agents agents, NodeSummaries summaries, Access access) {
     this.agents = agents;
-    this.figures = figures;
+    this.summaries = summaries;
     this.access = access;
   }
 
@@ -66,7 +66,7 @@ public final class NodeUsagePage {
       return page; // The node has no address or no port, like a hollow node.
     }
     if (samples.isEmpty()) {
-      figures.of(List.of(node)).values().forEach(current -> samples.addObject().put("time", current.time())
+      summaries.of(List.of(node)).values().forEach(current -> samples.addObject().put("time", current.time())
           .put("usageNanoCores", current.node().nanoCores()).put("workingSetBytes", current.node().bytes()));
     }
     return page;

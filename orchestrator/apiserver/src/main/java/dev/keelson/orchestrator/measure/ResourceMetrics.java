@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.discovery.AggregatedVersion;
 import dev.keelson.orchestrator.discovery.Priority;
-import dev.keelson.orchestrator.measure.NodeFigures.Figures;
+import dev.keelson.orchestrator.measure.NodeSummaries.Summary;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.selector.FieldSelector;
@@ -32,11 +32,11 @@ public final class ResourceMetrics {
   private static final String WINDOW = "15s";
 
   private final Lookup lookup;
-  private final NodeFigures figures;
+  private final NodeSummaries summaries;
 
-  public ResourceMetrics(Lookup lookup, NodeFigures figures) {
+  public ResourceMetrics(Lookup lookup, NodeSummaries summaries) {
     this.lookup = lookup;
-    this.figures = figures;
+    this.summaries = summaries;
   }
 
   /** The entry for discovery. */
@@ -70,7 +70,7 @@ public final class ResourceMetrics {
   private ObjectNode one(String plural, String namespace, String name, Function<ObjectNode, String> node) {
     var kind = plural.equals("pods") ? "podmetrics" : "nodemetrics";
     return lookup.sure("", plural, namespace, name)
-        .flatMap(object -> metrics(plural, object, figures.of(List.of(node.apply(object))).get(node.apply(object))))
+        .flatMap(object -> metrics(plural, object, summaries.of(List.of(node.apply(object))).get(node.apply(object))))
         .orElseThrow(() -> Refusals.notFound(
             VERSION.group(), kind, namespace.isEmpty() ? name : namespace + "/" + name));
   }
@@ -84,7 +84,7 @@ public final class ResourceMetrics {
         .filter(object -> selector.matches(object.path("metadata").path("labels")))
         .filter(object -> fields.matches(SelectableFields.NAMES, object))
         .filter(object -> !node.apply(object).isEmpty()).toList();
-    var all = figures.of(objects.stream().map(node).toList());
+    var all = summaries.of(objects.stream().map(node).toList());
     var list = object(plural.equals("pods") ? "PodMetricsList" : "NodeMetricsList");
     list.putObject("metadata");
     var items = new ArrayList<JsonNode>();
@@ -99,8 +99,8 @@ public final class ResourceMetrics {
 
   /** Empty if there are no measurements, because a pod has just started or has ended. */
   private static Optional<ObjectNode> metrics(
-      String plural, ObjectNode object, @Nullable Figures figures) {
-    if (figures == null) {
+      String plural, ObjectNode object, @Nullable Summary summary) {
+    if (summary == null) {
       return Optional.empty();
     }
     boolean pods = plural.equals("pods");
@@ -109,16 +109,16 @@ public final class ResourceMetrics {
     if (pods) {
       metadata.put("namespace", Metadata.namespace(object));
     }
-    metadata.put("creationTimestamp", figures.time());
+    metadata.put("creationTimestamp", summary.time());
     Optional.ofNullable(object.at("/metadata/labels")).filter(JsonNode::isObject)
         .ifPresent(labels -> metadata.set("labels", labels));
-    metrics.put("timestamp", figures.time()).put("window", WINDOW);
+    metrics.put("timestamp", summary.time()).put("window", WINDOW);
     if (!pods) {
-      figures.node().write(metrics.putObject("usage"));
+      summary.node().write(metrics.putObject("usage"));
       return Optional.of(metrics);
     }
     var containers = metrics.putArray("containers");
-    figures.pods().getOrDefault(Metadata.namespace(object) + "/" + Metadata.name(object), Map.of())
+    summary.pods().getOrDefault(Metadata.namespace(object) + "/" + Metadata.name(object), Map.of())
         .forEach((name, usage) -> usage.write(containers.addObject().put("name", name).putObject("usage")));
     return containers.isEmpty() ? Optional.empty() : Optional.of(metrics);
   }

@@ -39,7 +39,7 @@ import dev.keelson.orchestrator.history.Recorder;
 import dev.keelson.orchestrator.history.Trimmer;
 import dev.keelson.orchestrator.history.read.HistoryPages;
 import dev.keelson.orchestrator.kind.BuiltInKinds;
-import dev.keelson.orchestrator.measure.NodeFigures;
+import dev.keelson.orchestrator.measure.NodeSummaries;
 import dev.keelson.orchestrator.measure.NodeUsagePage;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
@@ -134,7 +134,7 @@ final class Wiring {
   private final Closer parts;
 
   /**
-   * Begins.
+   * Creates the components that all request handlers share.
    *
    * @param parts takes what has to be closed
    */
@@ -196,7 +196,7 @@ final class Wiring {
     access.synced().join();
     serveDefinitions(writes).join();
     // Not earlier: the APIServices of resources that are not served yet would be deleted as stale.
-    keepHouse(writes, allocator, ranges);
+    maintainSystemObjects(writes, allocator, ranges);
     extensions.follow(catalog, parts).join();
     var aggregator = aggregator();
     var availability = parts.add(new Availability(aggregator, List.of(ResourceMetrics.discovery()), lookup, clock));
@@ -207,14 +207,14 @@ final class Wiring {
     var flows = new FlowControl(settings.flow(), catalog, parts);
     FlowKeeper.start(catalog, lookup, clock, parts);
     var traffic = parts.add(new Traffic(this::isServed, flows, clock));
-    var figures = new NodeFigures(pipelines::summary, clock);
+    var summaries = new NodeSummaries(pipelines::summary, clock);
     routes.addSelfAuthorizing("GET", NodeUsagePage.PATH,
-        new NodeUsagePage(pipelines::usageHistory, figures, access())::answer);
+        new NodeUsagePage(pipelines::usageHistory, summaries, access())::answer);
     routes.addSelfAuthorizing("GET", WorkloadsPage.PATH, new WorkloadsPage(lookup::entries, access(), clock)::answer);
     var console = access.console(store, lookup, random);
     console.ifPresent(login -> routes.addSelfAuthorizing("POST", ConsoleLogin.TICKETS_PATH, login::issueTicket));
     var router = new Router(aggregator, availability,
-        new ResourceMetrics(lookup, figures),
+        new ResourceMetrics(lookup, summaries),
         pipelines.endpoints(catalog, components()), discovery, routes, console,
         flows.addDebugPages(pages(discovery, availability)).add("/metrics", metrics(traffic, availability)),
         settings.runtime().release());
@@ -284,7 +284,7 @@ final class Wiring {
         () -> lookup.all(ServiceCidrKeeper.GROUP, ServiceCidrKeeper.PLURAL));
   }
 
-  private void keepHouse(OwnWrites objects, ServiceAllocator allocator, ServiceRanges ranges) {
+  private void maintainSystemObjects(OwnWrites objects, ServiceAllocator allocator, ServiceRanges ranges) {
     var serviceCidr = new ServiceCidrKeeper(objects, lookup, ranges);
     StartRetries.run(serviceCidr::start);
     if (ranges.hasServiceCidrs()) {

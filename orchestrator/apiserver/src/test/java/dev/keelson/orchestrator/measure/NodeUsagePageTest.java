@@ -19,8 +19,8 @@ final class NodeUsagePageTest {
       "{\"node\":{\"cpu\":{\"time\":\"now\",\"usageNanoCores\":3},\"memory\":{\"workingSetBytes\":4}}}";
 
   private static JsonNode samples(NodeUsagePage.Agents agents) {
-    var figures = new NodeFigures(_ -> SUMMARY.getBytes(UTF_8), InstantSource.fixed(Instant.EPOCH));
-    return new NodeUsagePage(agents, figures, new Access(_ -> Decision.allow(""))).read(User.ANONYMOUS, "n")
+    var summaries = new NodeSummaries(_ -> SUMMARY.getBytes(UTF_8), InstantSource.fixed(Instant.EPOCH));
+    return new NodeUsagePage(agents, summaries, new Access(_ -> Decision.allow(""))).read(User.ANONYMOUS, "n")
         .path("samples");
   }
 

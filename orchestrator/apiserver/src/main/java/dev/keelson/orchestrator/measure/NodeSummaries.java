@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the resource usage from the nodes' agents, many at the same time. Nodes that do not respond are left out. */
-public final class NodeFigures {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeFigures.class);
+public final class NodeSummaries {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSummaries.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration FRESH = Duration.ofSeconds(10);
 
@@ -40,7 +40,7 @@ public final class NodeFigures {
 
   private final Agents agents;
   private final InstantSource clock;
-  private final Map<String, Figures> known = new ConcurrentHashMap<>();
+  private final Map<String, Summary> known = new ConcurrentHashMap<>();
   private final Map<String, Instant> silentUntil = new ConcurrentHashMap<>();
   private final Semaphore places = new Semaphore(AT_ONCE_MAX);
 
@@ -52,30 +52,30 @@ public final class NodeFigures {
   }
 
   /**
-   * What a node has said.
+   * The resource usage that a node has reported.
    *
    * @param pods what containers use, by namespace and name of their pod and their own name
    */
-  record Figures(Instant read, String time, Usage node, Map<String, Map<String, Usage>> pods) {}
+  record Summary(Instant read, String time, Usage node, Map<String, Map<String, Usage>> pods) {}
 
-  public NodeFigures(Agents agents, InstantSource clock) {
+  public NodeSummaries(Agents agents, InstantSource clock) {
     this.agents = agents;
     this.clock = clock;
   }
 
   /** By the nodes' names. */
-  Map<String, Figures> of(Collection<String> nodes) {
-    known.values().removeIf(figures -> !figures.read().plus(KEPT).isAfter(clock.instant()));
+  Map<String, Summary> of(Collection<String> nodes) {
+    known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
     silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
-    var asked = new HashMap<String, FutureTask<Figures>>();
+    var asked = new HashMap<String, FutureTask<Summary>>();
     for (var node : nodes) {
       asked.computeIfAbsent(node, _ -> {
-        var task = new FutureTask<>(() -> figures(node));
+        var task = new FutureTask<>(() -> summary(node));
         Thread.ofVirtual().name("metrics of " + node).start(task);
         return task;
       });
     }
-    var all = new HashMap<String, Figures>();
+    var all = new HashMap<String, Summary>();
     asked.forEach((node, task) -> {
       try {
         all.put(node, task.get());
@@ -92,11 +92,11 @@ public final class NodeFigures {
     return all;
   }
 
-  private boolean isFresh(Figures figures) {
-    return figures.read().plus(FRESH).isAfter(clock.instant());
+  private boolean isFresh(Summary summary) {
+    return summary.read().plus(FRESH).isAfter(clock.instant());
   }
 
-  private Figures figures(String node) throws IOException, InterruptedException {
+  private Summary summary(String node) throws IOException, InterruptedException {
     var there = known.get(node);
     if (there != null && isFresh(there)) {
       return there;
@@ -107,10 +107,10 @@ public final class NodeFigures {
       if (silentUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
         throw new IOException("skipped because a recent request to the node failed");
       }
-      var figures = read(JSON.readTree(agents.summary(node)));
-      known.put(node, figures);
+      var summary = read(JSON.readTree(agents.summary(node)));
+      known.put(node, summary);
       silentUntil.remove(node);
-      return figures;
+      return summary;
     } catch (IOException silent) {
       var now = clock.instant();
       if (now.isAfter(begun.plus(SLOW))) {
@@ -128,13 +128,13 @@ public final class NodeFigures {
     }
   }
 
-  private Figures read(JsonNode summary) {
+  private Summary read(JsonNode summary) {
     var pods = new HashMap<String, Map<String, Usage>>();
     for (var pod : summary.path("pods")) {
       var containers = new LinkedHashMap<String, Usage>();
       pod.path("containers").forEach(each -> containers.put(each.path("name").asText(), Usage.of(each)));
       pods.put(pod.at("/podRef/namespace").asText() + "/" + pod.at("/podRef/name").asText(), containers);
     }
-    return new Figures(clock.instant(), summary.at("/node/cpu/time").asText(), Usage.of(summary.path("node")), pods);
+    return new Summary(clock.instant(), summary.at("/node/cpu/time").asText(), Usage.of(summary.path("node")), pods);
   }
 }
