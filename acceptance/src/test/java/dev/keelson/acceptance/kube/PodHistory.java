@@ -44,7 +44,7 @@ final class PodHistory implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts watching pods.
    *
    * @param servers the first is asked first
    * @param version a resourceVersion before the first pod

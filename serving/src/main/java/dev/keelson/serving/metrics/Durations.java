@@ -10,7 +10,7 @@ public final class Durations {
   private final Timings timings;
 
   /**
-   * Nothing so far.
+   * Creates an empty histogram.
    *
    * @param boundsSeconds of the buckets, ascending, without the infinite one
    */

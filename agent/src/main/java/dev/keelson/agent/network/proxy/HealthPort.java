@@ -66,7 +66,7 @@ public final class HealthPort implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts listening. If the port is in use, retries in the background.
    *
    * @param answers for each path
    */

@@ -26,9 +26,9 @@ public final class HealthPorts implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts serving the health check node ports of services.
    *
-   * @param healthy whether packets are led as services say
+   * @param healthy whether the service proxy's rules are up to date
    */
   public static HealthPorts start(String node, ServiceBook services, BooleanSupplier healthy) {
     var ports = new HealthPorts(node, services, healthy);

@@ -49,9 +49,9 @@ public final class ProxyPorts implements AutoCloseable {
   }
 
   /**
-   * Begins. A port that somebody else has, such as a kube-proxy, is left to him until he ends.
+   * Opens both ports. One that another process uses, such as kube-proxy, is retried until it is free.
    *
-   * @param healthy whether packets are led as services say
+   * @param healthy whether the service proxy's rules are up to date
    * @param node as the API has it
    */
   public static ProxyPorts open(ProxySettings.Mode mode, BooleanSupplier healthy,

@@ -52,7 +52,7 @@ public final class Reports implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts sending reports. Unsent ones are kept only in memory.
    *
    * @param inFlightMax how many requests may be under way at a time
    */
@@ -61,9 +61,9 @@ public final class Reports implements AutoCloseable {
   }
 
   /**
-   * Begins, and lets no report get lost of what has ended, also when this program ends before the API answers.
+   * Starts sending reports. Unsent reports of terminations survive a restart of the agent.
    *
-   * @param directory where they are until then
+   * @param directory stores them until the API server has responded
    */
   public static Reports start(ApiClient client, int inFlightMax, InstantSource clock, Path directory)
       throws IOException {

@@ -51,7 +51,7 @@ public final class MirrorPods implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts the thread that maintains the mirror pods.
    *
    * @param node as the API has it, which owns the mirrors; empty while that is not known
    * @param reports write statuses of pods

@@ -35,7 +35,7 @@ final class VersionFields {
     }
   }
 
-  /** Reports it if it is none. */
+  /** Whether the value starts like a JSON path. Records a validation error if it does not. */
   private static boolean isPath(FieldValue path) {
     if (path.blank()) {
       path.required("");
