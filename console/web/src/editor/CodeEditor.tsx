@@ -1,18 +1,6 @@
 import './editor.css';
 import {lazy} from '../ui/lazy';
-
-export interface CodeEditorProps {
-  value: string;
-  /** The name that screen readers announce. */
-  label: string;
-  /** Without it, the text is read-only. */
-  onChange?: (value: string) => void;
-  readOnly?: boolean;
-  /** YAML by default, which also suits JSON. */
-  language?: 'yaml' | 'text';
-  /** Called on Ctrl+Enter. */
-  onSubmit?: () => void;
-}
+import type {CodeEditorProps} from './props';
 
 /** A text editor whose code is loaded on demand. Tab moves the focus; Ctrl+] and Ctrl+[ indent. */
 export const CodeEditor = lazy<CodeEditorProps>(() => import('./CodeMirror'));

@@ -6,7 +6,7 @@ import {Compartment, EditorState, Transaction, type ChangeSpec, type Extension} 
 import {EditorView, highlightSpecialChars, keymap, lineNumbers} from '@codemirror/view';
 import type {JSX} from 'preact';
 import {useLayoutEffect, useMemo, useRef} from 'preact/hooks';
-import type {CodeEditorProps} from './CodeEditor';
+import type {CodeEditorProps} from './props';
 import {HIGHLIGHTING, THEME} from './theme';
 
 const NONCE = document.querySelector<HTMLMetaElement>('meta[name=style-nonce]')?.content ?? '';

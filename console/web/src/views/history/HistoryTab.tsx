@@ -8,7 +8,7 @@ import {here, navigate, useParameter} from '../../app/location';
 import {CodeEditor} from '../../editor/CodeEditor';
 import {Card} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
-import type {ObjectTabProps} from '../object/tabs';
+import type {ObjectTabProps} from '../object/props';
 import {useDraft} from '../yaml/draft';
 import {Author, Operation, Reach, When, WithHistory, revisionAndTime} from './change';
 import {usePaged} from './paging';

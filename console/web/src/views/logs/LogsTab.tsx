@@ -9,7 +9,7 @@ import {count} from '../../ui/format';
 import {useShared} from '../../ui/state';
 import {Async, Empty, Loading, Notice} from '../../ui/states';
 import type {Pod} from '../object/fields';
-import type {ObjectTabProps} from '../object/tabs';
+import type {ObjectTabProps} from '../object/props';
 import {Choice, Switch, useSwitch} from './controls';
 import type {Line, Origin} from './line';
 import {MAX_LINES} from './LineBuffer';

@@ -8,8 +8,9 @@ import {Page, Tabs} from '../../ui/layout';
 import {Async, Boundary, Empty, Notice} from '../../ui/states';
 import {pluralOf} from '../list/names';
 import {Actions} from './actions/Actions';
+import type {ObjectTabProps} from './props';
 import {StatusBadges, useServerRow} from './serverRow';
-import {TABS, type ObjectTabProps} from './tabs';
+import {TABS} from './tabs';
 
 export default function ObjectPage({kind, name}: {kind: Kind; name: string}): JSX.Element {
   const namespace = useNamespace();

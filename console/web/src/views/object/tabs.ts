@@ -1,14 +1,8 @@
 import type {ComponentType} from 'preact';
 import type {Access} from '../../api/access';
-import type {Kind, KubeObject} from '../../api/types';
 import {lazy} from '../../ui/lazy';
 import {podSelector} from '../logs/selector';
-
-export interface ObjectTabProps {
-  kind: Kind;
-  /** Of a deleted object, only the name and the namespace are known. */
-  object: KubeObject;
-}
+import type {ObjectTabProps} from './props';
 
 export interface ObjectTab {
   id: string;

@@ -7,7 +7,7 @@ import {Badge} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
 import {containersOf} from '../logs/pods';
 import type {Pod} from '../object/fields';
-import type {ObjectTabProps} from '../object/tabs';
+import type {ObjectTabProps} from '../object/props';
 import type {Ending} from './Exec';
 import {openScreen} from './screen';
 

@@ -1,5 +1,5 @@
 import type {JSX} from 'preact';
-import type {ObjectTabProps} from '../object/tabs';
+import type {ObjectTabProps} from '../object/props';
 import {PodVerdict} from './PodVerdict';
 import {ServicePath} from './ServicePath';
 import './why.css';

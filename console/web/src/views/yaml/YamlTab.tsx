@@ -7,7 +7,7 @@ import type {Kind, KubeObject} from '../../api/types';
 import {CodeEditor} from '../../editor/CodeEditor';
 import {toYaml} from '../../editor/yaml';
 import {Async} from '../../ui/states';
-import type {ObjectTabProps} from '../object/tabs';
+import type {ObjectTabProps} from '../object/props';
 import {draft, useDraft} from './draft';
 import {EditorBar} from './EditorBar';
 import {MANAGED_FIELDS, without} from './fields';

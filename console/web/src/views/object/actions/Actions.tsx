@@ -3,7 +3,7 @@ import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
 import {useAllowed} from '../../../api/access';
 import type {KubeObject} from '../../../api/types';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 import {actionsFor, type Action} from './available';
 
 export function Actions({kind, object}: ObjectTabProps): JSX.Element {

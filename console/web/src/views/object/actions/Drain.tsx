@@ -7,7 +7,7 @@ import {Badge} from '../../../ui/layout';
 import {Async, type Tone} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
 import {isReady, type Node, type Pod} from '../fields';
-import type {DialogProps} from './available';
+import type {DialogProps} from '../props';
 import {evictAll, lossesOf, podsOn, stays, type Progress} from './eviction';
 import {patch} from './patch';
 

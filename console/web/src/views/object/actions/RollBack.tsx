@@ -9,7 +9,7 @@ import {Async, Notice} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
 import {ObjectDiff} from '../../yaml/ObjectDiff';
 import type {PodTemplate, Workload} from '../fields';
-import type {DialogProps} from './available';
+import type {DialogProps} from '../props';
 import {Paused} from './dialogs';
 import {patch} from './patch';
 import {loadRevisions} from './revisions';

@@ -2,12 +2,8 @@ import type {ComponentType} from 'preact';
 import type {Access} from '../../../api/access';
 import {lazy} from '../../../ui/lazy';
 import {idOf, type Node} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {DialogProps, ObjectTabProps} from '../props';
 import {Cordon, Delete, Restart, Scale} from './dialogs';
-
-export interface DialogProps extends ObjectTabProps {
-  onClose: () => void;
-}
 
 export interface Action {
   label: string;

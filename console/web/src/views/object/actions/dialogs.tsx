@@ -9,7 +9,7 @@ import {count} from '../../../ui/format';
 import {Async, Notice} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
 import {idOf, type Node, type Workload} from '../fields';
-import type {DialogProps} from './available';
+import type {DialogProps} from '../props';
 import {patch} from './patch';
 
 const MOST_REPLICAS = 2 ** 31 - 1;

@@ -3,7 +3,7 @@ import type {Condition} from '../../../api/types';
 import {Age} from '../../../ui/Age';
 import {Badge, Card} from '../../../ui/layout';
 import type {Tone} from '../../../ui/states';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 /** Conditions that report a problem when they are true, and those that report one when they are false. */
 const NEGATIVE = /Pressure|Unavailable|Fail|Error|Degraded|Stalled|Denied|DisruptionTarget|NonStructural|^Not[A-Z]/;

@@ -3,7 +3,7 @@ import {Age} from '../../../ui/Age';
 import {Badge, Card, Facts} from '../../../ui/layout';
 import {toneOfState} from '../../list/tones';
 import {idOf, pairs, type Container, type ContainerState, type ContainerStatus, type Pod, type Workload} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 import {LongText} from './LongText';
 
 /** The containers of a pod, or of a workload's template. */

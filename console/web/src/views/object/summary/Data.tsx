@@ -4,7 +4,7 @@ import type {KubeObject} from '../../../api/types';
 import {bytes} from '../../../ui/format';
 import {Card} from '../../../ui/layout';
 import {decodeUtf8} from '../../store/bytes';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 interface WithData extends KubeObject {
   data?: Record<string, string>;

@@ -6,8 +6,8 @@ import {Age} from '../../../ui/Age';
 import {Card, Facts} from '../../../ui/layout';
 import {Cell} from '../../list/Cell';
 import {idOf, pairs, type Node, type Pod, type Volume, type Workload} from '../fields';
+import type {ObjectTabProps} from '../props';
 import {useServerRow} from '../serverRow';
-import type {ObjectTabProps} from '../tabs';
 
 type Fact = [string, ComponentChildren];
 

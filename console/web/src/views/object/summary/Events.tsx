@@ -7,7 +7,7 @@ import {Age} from '../../../ui/Age';
 import {Badge, Card} from '../../../ui/layout';
 import {Async, Empty} from '../../../ui/states';
 import {idOf} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 interface KubeEvent extends KubeObject {
   type?: string;

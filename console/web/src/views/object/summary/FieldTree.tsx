@@ -2,7 +2,7 @@ import type {JSX} from 'preact';
 import {useState} from 'preact/hooks';
 import {count} from '../../../ui/format';
 import {Card} from '../../../ui/layout';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 import {LongText} from './LongText';
 
 const OPEN_LEVELS = 3;

@@ -2,7 +2,7 @@ import type {JSX} from 'preact';
 import {listLink} from '../../../app/links';
 import {Card} from '../../../ui/layout';
 import {idOf, pairs} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 import {LongText} from './LongText';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

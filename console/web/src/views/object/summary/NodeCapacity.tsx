@@ -6,7 +6,7 @@ import {quantity} from '../../../api/quantity';
 import {bytes} from '../../../ui/format';
 import {Card} from '../../../ui/layout';
 import {hasFinished, type Container, type Node, type Pod} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 const PODS = core('pods');
 

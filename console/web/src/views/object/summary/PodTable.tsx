@@ -8,7 +8,7 @@ import {Async, Empty} from '../../../ui/states';
 import {useLiveTable} from '../../list/liveTable';
 import {RowTable} from '../../list/RowTable';
 import {pairs, type Service} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 const PODS = core('pods');
 

@@ -1,7 +1,7 @@
 import type {JSX} from 'preact';
 import {Card} from '../../../ui/layout';
 import type {Service} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 export function Ports({object}: ObjectTabProps): JSX.Element | null {
   const ports = (object as Service).spec?.ports;

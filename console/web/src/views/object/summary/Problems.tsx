@@ -3,7 +3,7 @@ import {objectLink} from '../../../app/links';
 import {Notice} from '../../../ui/states';
 import {toneOfState} from '../../list/tones';
 import {idOf, type Pod} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 
 /** What a reader has to know first: why a pod does not run, or what holds up a deletion. */
 export function Problems({kind, object}: ObjectTabProps): JSX.Element | null {

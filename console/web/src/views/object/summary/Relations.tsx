@@ -5,8 +5,8 @@ import {Age} from '../../../ui/Age';
 import {Badge, Card} from '../../../ui/layout';
 import {Async} from '../../../ui/states';
 import type {Row} from '../../list/table';
+import type {ObjectTabProps} from '../props';
 import {StatusBadges} from '../serverRow';
-import type {ObjectTabProps} from '../tabs';
 import {mainOwner, useCandidates, useOwners, type Candidates, type Owner} from './relatives';
 
 /** The children of each owner, by its UID. */

@@ -1,7 +1,7 @@
 import './summary.css';
 import type {ComponentType, JSX} from 'preact';
 import {idOf} from '../fields';
-import type {ObjectTabProps} from '../tabs';
+import type {ObjectTabProps} from '../props';
 import {Conditions} from './Conditions';
 import {Containers} from './Containers';
 import {Data} from './Data';

@@ -1,0 +1,12 @@
+export interface CodeEditorProps {
+  value: string;
+  /** The name that screen readers announce. */
+  label: string;
+  /** Without it, the text is read-only. */
+  onChange?: (value: string) => void;
+  readOnly?: boolean;
+  /** YAML by default, which also suits JSON. */
+  language?: 'yaml' | 'text';
+  /** Called on Ctrl+Enter. */
+  onSubmit?: () => void;
+}
