@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -18,6 +19,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
@@ -262,6 +264,17 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule only_system_time_reads_the_clock =
       noClasses().that().doNotHaveSimpleName("SystemTime").should().accessTargetWhere(readsClockOrDice());
+
+  @ArchTest
+  static final ArchRule one_converter_reads_duration_flags = methods()
+      .that().haveName("convert").and().haveRawReturnType(Duration.class)
+      .should().beDeclaredIn("dev.keelson.serving.flag.DurationConverter");
+
+  /** Use {@code GoDuration}. The schedules of stored CronJobs keep the syntax that they were accepted with. */
+  @ArchTest
+  static final ArchRule durations_have_the_syntax_of_go = noClasses()
+      .that().doNotHaveFullyQualifiedName("dev.keelson.orchestrator.controller.cron.Timetable")
+      .should().callMethod(Duration.class, "parse", CharSequence.class);
 
   private static ArchRule knowsOnlyTheModel(String home, String... libraries) {
     return noClasses().that().resideInAPackage(home).should().dependOnClassesThat(

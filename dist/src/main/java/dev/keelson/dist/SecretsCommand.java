@@ -2,9 +2,9 @@ package dev.keelson.dist;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.gotext.UserError;
 import dev.keelson.localcluster.DirectoryOption;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.secrets.ClusterSecrets;
 import dev.keelson.setup.status.Servers;

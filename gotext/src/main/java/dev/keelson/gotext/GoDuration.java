@@ -38,6 +38,24 @@ public final class GoDuration {
     }
   }
 
+  /**
+   * As {@link #find}, but never negative, and also with the forms of sleep(1): {@code 90} for seconds and {@code 7d}.
+   */
+  public static Optional<Duration> findLenient(String text) {
+    if (!text.matches("\\d{1,9}(\\.\\d{1,9})?[mhd]?")) {
+      return find(text).filter(duration -> !duration.isNegative());
+    }
+    // Multiplied after parsing, because these forms may exceed Go's limit of 292 years.
+    long unitSeconds = switch (text.charAt(text.length() - 1)) {
+      case 'm' -> 60;
+      case 'h' -> 3_600;
+      case 'd' -> 86_400;
+      default -> 1;
+    };
+    var number = unitSeconds == 1 ? text : text.substring(0, text.length() - 1);
+    return find(number + "s").map(duration -> duration.multipliedBy(unitSeconds));
+  }
+
   private static long nanos(String text, int start) throws GoSyntaxException {
     var sum = 0L;
     for (int at = start, end; at < text.length(); at = end) {

@@ -2,6 +2,7 @@ package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.ImageName;
+import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ record Script(Optional<Duration> time, int exitCode) {
       var command = base(words[0]);
       switch (command) {
         case "sleep" -> {
-          var time = DurationText.parse(argument);
+          var time = GoDuration.findLenient(argument);
           if (time.isEmpty()) {
             return FOREVER;
           }

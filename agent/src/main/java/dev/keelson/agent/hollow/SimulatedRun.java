@@ -2,6 +2,7 @@ package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
 record SimulatedRun(Latency latency) {
   Script script(HollowPod pod, ContainerSpec container) {
     var script = Script.of(container.json(), latency.run(), isThereToEnd(pod, container));
-    var time = DurationText.parse(pod.desired("run-time"));
+    var time = GoDuration.findLenient(pod.desired("run-time"));
     var code = pod.desired("exit-code");
     return new Script(time.isPresent() ? time : script.time(),
         code.matches("\\d{1,3}") ? Integer.parseInt(code) : script.exitCode());
@@ -40,7 +41,7 @@ record SimulatedRun(Latency latency) {
   Optional<Duration> untilPassed(HollowPod pod, JsonNode probe) {
     var desired = pod.desired("ready-after");
     if (!desired.isEmpty()) {
-      return DurationText.parse(desired);
+      return GoDuration.findLenient(desired);
     }
     boolean fails = !probe.at("/exec/command").isEmpty()
         && Script.of(probe.path("exec"), Duration.ZERO, false).exitCode() != 0;
@@ -48,6 +49,6 @@ record SimulatedRun(Latency latency) {
   }
 
   Duration stopTime(HollowPod pod) {
-    return DurationText.parse(pod.desired("stop-time")).orElse(latency.stop());
+    return GoDuration.findLenient(pod.desired("stop-time")).orElse(latency.stop());
   }
 }

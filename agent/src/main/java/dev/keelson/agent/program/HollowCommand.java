@@ -7,6 +7,7 @@ import dev.keelson.agent.hollow.Latency;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import dev.keelson.agent.node.join.ServingCertificate.Requests;
 import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.serving.flag.DurationConverter.Period;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -80,16 +81,6 @@ public final class LifeFlags {
         throw new TypeConversionException("\"" + text + "\" is not an IP address such as 127.0.0.1");
       }
       return InetAddress.ofLiteral(text);
-    }
-  }
-
-  /** kubelet's rule for these periods. */
-  static final class Period implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return GoDuration.find(text).filter(period -> period.isZero() || period.toSeconds() >= 1).orElseThrow(
-          () -> new TypeConversionException("\"" + text + "\" is not a grace period: give 0s, or at least one second"
-              + " as in 30s or 1m30s"));
     }
   }
 }

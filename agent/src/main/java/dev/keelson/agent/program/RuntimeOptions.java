@@ -10,6 +10,7 @@ import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.serving.flag.DurationConverter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,11 +133,9 @@ public final class RuntimeOptions {
     }
   }
 
-  static final class Age implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return GoDuration.find(text).filter(age -> !age.isNegative()).orElseThrow(
-          () -> new TypeConversionException("give a duration such as 90s, 2m or 168h; the largest unit is h"));
+  static final class Age extends DurationConverter {
+    Age() {
+      super(_ -> true, "give a duration such as 90s, 2m or 168h; the largest unit is h");
     }
   }
 

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.client.join.ServerUrls;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.flag.DurationConverter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.keelson.dist.addons;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.addons.Addon;
 import dev.keelson.setup.addons.ClusterAddon;
 import dev.keelson.setup.machine.MachineLayout;

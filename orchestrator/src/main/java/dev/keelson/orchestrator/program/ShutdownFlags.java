@@ -1,12 +1,10 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.serving.flag.DurationConverter;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** How an API server stops. */
 final class ShutdownFlags {
@@ -22,12 +20,10 @@ final class ShutdownFlags {
     return Optional.ofNullable(delay);
   }
 
-  static final class Delay implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return GoDuration.find(text).filter(time -> !time.isNegative() && time.compareTo(DELAY_MAX) <= 0)
-          .orElseThrow(() -> new TypeConversionException(
-              "'" + text + "' is not a duration from 0s to " + DELAY_MAX.toSeconds() + "s, such as 10s"));
+  static final class Delay extends DurationConverter {
+    Delay() {
+      super(time -> time.compareTo(DELAY_MAX) <= 0,
+          "give a duration from 0s to " + DELAY_MAX.toSeconds() + "s, such as 10s");
     }
   }
 }

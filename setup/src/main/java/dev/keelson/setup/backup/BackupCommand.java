@@ -2,9 +2,9 @@ package dev.keelson.setup.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;
 import java.io.IOException;
 import java.nio.file.Path;

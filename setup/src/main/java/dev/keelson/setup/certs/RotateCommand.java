@@ -3,7 +3,6 @@ package dev.keelson.setup.certs;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -13,6 +12,7 @@ import dev.keelson.orchestrator.program.certs.RotationRoutes;
 import dev.keelson.orchestrator.program.certs.RotationRoutes.Step;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.Target;

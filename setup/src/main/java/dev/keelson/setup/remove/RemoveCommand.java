@@ -1,7 +1,7 @@
 package dev.keelson.setup.remove;
 
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.gotext.UserError;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.SystemTime;

@@ -2,9 +2,9 @@ package dev.keelson.setup.status;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.orchestrator.program.status.Health;
 import dev.keelson.orchestrator.program.status.Report;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Path;

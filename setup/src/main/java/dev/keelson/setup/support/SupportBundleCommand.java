@@ -3,9 +3,9 @@ package dev.keelson.setup.support;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.program.DurationConverter;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.program.Versions;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Installation;

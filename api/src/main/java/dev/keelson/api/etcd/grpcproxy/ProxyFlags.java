@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.RemoteSettings;
 import dev.keelson.api.etcd.config.TlsSettings;
 import dev.keelson.discovery.Discovery;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.http.server.HttpServerLimits;
 import java.io.IOException;
 import java.time.Duration;
@@ -142,8 +142,7 @@ final class ProxyFlags {
 
   private static CommandLine parser(ProxyFlags flags) {
     return new CommandLine(flags).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false)
-        .registerConverter(Duration.class, text -> GoDuration.find(text).filter(time -> !time.isNegative())
-            .orElseThrow(() -> new CommandLine.TypeConversionException("expected a duration, such as 20s")));
+        .registerConverter(Duration.class, new DurationConverter(_ -> true, "expected a duration, such as 20s"));
   }
 
   private static List<String> supported(List<String> arguments) throws ConfigException {

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.program.backup;
 
 import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.GoDuration;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
+import dev.keelson.serving.flag.DurationConverter.Period;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,19 +12,17 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** The flags of {@code keelson server} for backups. */
 public final class ScheduleFlags {
   private static final Duration USUAL_INTERVAL = Duration.ofHours(6);
 
   @Option(names = "--backup-interval", paramLabel = "TIME", defaultValue = "${env:KEELSON_BACKUP_INTERVAL}",
-      converter = Interval.class,
+      converter = Period.class,
       description = "Time between backups; 0 for none. Also read from the variable KEELSON_BACKUP_INTERVAL (default: 6h"
           + " for the service that \"keelson init\" and \"keelson join\" set up, or with another backup flag; else 0).")
   private @Nullable Duration interval;
@@ -38,14 +36,6 @@ public final class ScheduleFlags {
 
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec server;
-
-  static final class Interval implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return GoDuration.find(text).filter(time -> time.isZero() || time.toSeconds() >= 1).orElseThrow(
-          () -> new TypeConversionException("give a duration of at least a second, such as 6h or 30m, or 0 for none"));
-    }
-  }
 
   /** Parses those of a server's flags that are about backups. Each has the form {@code --NAME=VALUE}. */
   public static ScheduleFlags among(List<String> flags) {

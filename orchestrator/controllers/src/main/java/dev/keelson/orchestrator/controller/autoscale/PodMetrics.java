@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.GoDuration;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
@@ -12,7 +13,6 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Quantity;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -82,10 +82,6 @@ final class PodMetrics {
 
   /** Go's duration, of which metrics-server writes minutes and seconds with a fraction: {@code 1m0.5s}. */
   private static Duration window(String text) {
-    try {
-      return text.isEmpty() ? USUAL_WINDOW : Duration.parse("PT" + text);
-    } catch (DateTimeParseException other) {
-      return USUAL_WINDOW;
-    }
+    return GoDuration.find(text).orElse(USUAL_WINDOW);
   }
 }
