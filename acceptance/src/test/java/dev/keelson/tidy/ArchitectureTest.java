@@ -19,9 +19,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.net.HttpURLConnection;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Who may know whom: api → raft → store, and each large dependency in one place. */
 @AnalyzeClasses(packages = "dev.keelson", importOptions = ArchitectureTest.Product.class)
@@ -276,10 +278,22 @@ final class ArchitectureTest {
       .that().doNotHaveFullyQualifiedName("dev.keelson.orchestrator.controller.cron.Timetable")
       .should().callMethod(Duration.class, "parse", CharSequence.class);
 
+  /** The protocols of the other classes prescribe SHA-1, SHA-512 or MD5. */
+  @ArchTest
+  static final ArchRule one_class_sets_up_sha256 = noClasses()
+      .that(not(named("Sha256", "MemberIds", "http.Handshake", "discovery.Aggregate", "S3Target")))
+      .should().callMethod(MessageDigest.class, "getInstance", String.class);
+
   private static ArchRule knowsOnlyTheModel(String home, String... libraries) {
     return noClasses().that().resideInAPackage(home).should().dependOnClassesThat(
         resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())).and(not(resideInAPackage(home)))
             .and(resideOutsideOfPackages(libraries)));
+  }
+
+  /** The classes whose qualified names end like this, and their nested classes. */
+  private static DescribedPredicate<JavaClass> named(String... names) {
+    return describe(String.join(", ", names),
+        type -> Stream.of(names).anyMatch(name -> (type.getName() + "$").contains("." + name + "$")));
   }
 
   private static DescribedPredicate<JavaClass> inModel() {

@@ -15,6 +15,7 @@ import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.client.event.EventType;
 import java.time.Duration;
 import java.util.List;
@@ -224,8 +225,8 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     }
     int number = pod.attempts.merge(name, 1, Integer::sum);
     var image = ImageName.of(container.image());
-    var instance = new Instance("hollow://" + Digest.of(pod.run().spec().uid() + "/" + name + "/" + attempt),
-        image.toString(), image.repository() + "@sha256:" + Digest.of(image.toString()));
+    var instance = new Instance("hollow://" + Sha256.hex(pod.run().spec().uid() + "/" + name + "/" + attempt),
+        image.toString(), image.repository() + "@sha256:" + Sha256.hex(image.toString()));
     timers.after(simulatedRun.latency().start(), () -> {
       signals.accept(pod, new Signal.Started(name, instance));
       run(pod, container, number, Duration.ZERO);

@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.dist.addons.ClusterOptions;
 import dev.keelson.gotext.GoDialer;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.session.ConsoleLogin;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
@@ -22,7 +22,6 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
-import java.util.HexFormat;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -101,7 +100,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     int port = server.getPort() < 0 ? server.getDefaultPort() : server.getPort();
     try (var plain = GoDialer.connect(host, port, Servers.PATIENT);
         var socket = Sockets.secure(config.tls(), plain, host, true, Servers.PATIENT)) {
-      return HexFormat.of().formatHex(VerifiedCache.sha256(socket.getSession().getPeerCertificates()[0].getEncoded()));
+      return Sha256.hex(socket.getSession().getPeerCertificates()[0].getEncoded());
     } catch (CertificateEncodingException broken) {
       throw new IOException("failed to encode the certificate of " + config.server(), broken);
     }

@@ -3,10 +3,10 @@ package dev.keelson.images.archive;
 import static dev.keelson.images.archive.BadArchive.shown;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -65,7 +65,7 @@ final class ImageCheck {
     if (layer.digest().equals(diffId)) {
       return true;
     }
-    var hash = Scratch.sha256();
+    var hash = Sha256.newDigest();
     try (var file = Files.newInputStream(layer.file()); var content = Decompression.open(file)) {
       content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
     } catch (BadArchive explained) {
@@ -73,7 +73,7 @@ final class ImageCheck {
     } catch (IOException corrupt) {
       return false;
     }
-    return diffId.equals("sha256:" + Scratch.hex(hash));
+    return diffId.equals("sha256:" + Sha256.hex(hash));
   }
 
   /** The format of docker save does not say how a layer is compressed. */

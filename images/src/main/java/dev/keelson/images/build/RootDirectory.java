@@ -2,6 +2,7 @@ package dev.keelson.images.build;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Scratch;
 import dev.keelson.images.oci.Tar;
@@ -130,7 +131,7 @@ public final class RootDirectory {
   }
 
   public Layer toLayer(Scratch scratch) throws IOException {
-    var uncompressed = Scratch.sha256();
+    var uncompressed = Sha256.newDigest();
     var blob = scratch.write(Blob.GZIP_LAYER, out -> {
       var gzip = new GZIPOutputStream(out, BUFFER_BYTES) {
         {
@@ -143,6 +144,6 @@ public final class RootDirectory {
         }
       }
     });
-    return new Layer(blob, "sha256:" + Scratch.hex(uncompressed));
+    return new Layer(blob, "sha256:" + Sha256.hex(uncompressed));
   }
 }

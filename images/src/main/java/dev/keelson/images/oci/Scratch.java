@@ -1,5 +1,6 @@
 package dev.keelson.images.oci;
 
+import dev.keelson.gotext.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,9 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** A directory that holds blobs while they are built or checked. Closing it deletes them. Not thread-safe. */
 public final class Scratch implements AutoCloseable {
@@ -48,25 +46,13 @@ public final class Scratch implements AutoCloseable {
 
   public Blob write(String mediaType, Content content) throws IOException {
     var part = file("part");
-    var hash = sha256();
+    var hash = Sha256.newDigest();
     try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(part), hash), BUFFER_BYTES)) {
       content.writeTo(out);
     }
-    var sha256 = hex(hash);
+    var sha256 = Sha256.hex(hash);
     var file = Files.move(part, file(sha256), StandardCopyOption.ATOMIC_MOVE);
     return new Blob(mediaType, sha256, Files.size(file), file);
-  }
-
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java runtime has SHA-256", impossible);
-    }
-  }
-
-  public static String hex(MessageDigest hash) {
-    return HexFormat.of().formatHex(hash.digest());
   }
 
   private void clear() throws IOException {

@@ -2,6 +2,7 @@ package dev.keelson.images.sample;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
 import dev.keelson.images.build.Layer;
 import dev.keelson.images.build.Machine;
@@ -157,7 +158,7 @@ public final class SampleImages {
   }
 
   private String fingerprint() throws IOException {
-    var hash = Scratch.sha256();
+    var hash = Sha256.newDigest();
     for (var resource : Catalogue.DEFINITION) {
       hash.update(Catalogue.bytes(resource));
     }
@@ -166,6 +167,6 @@ public final class SampleImages {
           .getBytes(UTF_8));
     }
     hash.update((byte) (hasIpv6 ? 1 : 0));
-    return Scratch.hex(hash);
+    return Sha256.hex(hash);
   }
 }

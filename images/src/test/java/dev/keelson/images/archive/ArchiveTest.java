@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
 import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.TestImages;
@@ -105,9 +106,9 @@ final class ArchiveTest {
   }
 
   private static String sha256(String content) {
-    var hash = Scratch.sha256();
+    var hash = Sha256.newDigest();
     hash.update(content.getBytes(ISO_8859_1));
-    return Scratch.hex(hash);
+    return Sha256.hex(hash);
   }
 
   private static String json(String singleQuoted) {

@@ -3,10 +3,10 @@ package dev.keelson.localcluster.images;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
-import dev.keelson.images.oci.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,10 +33,10 @@ public record NodeImages(String name, Path data, Path directory, String log, Boo
   /** Each image name has its own file, so that loading the name again replaces that image and no other. */
   Path archive(ImageName image) {
     var readable = image.familiar().replaceAll("[^\\w.-]", "_");
-    var hash = Scratch.sha256();
+    var hash = Sha256.newDigest();
     hash.update(image.toString().getBytes(UTF_8));
     return directory.resolve(PREFIX + readable.substring(0, Math.min(readable.length(), READABLE_LENGTH_MAX)) + "-"
-        + Scratch.hex(hash).substring(0, 12) + ".tar");
+        + Sha256.hex(hash).substring(0, 12) + ".tar");
   }
 
   /** The images of all its archives, including those that an administrator has copied there. */

@@ -1,11 +1,8 @@
 package dev.keelson.localcluster.plan;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -47,12 +44,8 @@ public record Layout(Path directory, Settings settings) {
 
   /** Every namespace, cgroup, interface and table has this in its name, so they are found without any file. */
   public String name() {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256").digest(directory.toString().getBytes(UTF_8));
-      return "k" + HexFormat.of().formatHex(digest).substring(0, 5);
-    } catch (NoSuchAlgorithmException required) {
-      throw new IllegalStateException("every Java runtime has SHA-256", required);
-    }
+    var digest = Sha256.of(directory.toString());
+    return "k" + HexFormat.of().formatHex(digest).substring(0, 5);
   }
 
   /** Of the network namespace and the cgroup of a node or the hub. */

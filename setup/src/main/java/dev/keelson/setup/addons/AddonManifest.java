@@ -1,19 +1,17 @@
 package dev.keelson.setup.addons;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.codec.ManifestText;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -55,7 +53,7 @@ final class AddonManifest {
         .map(source -> configMaps.getOrDefault(source.path("name").asText(), "")).toList());
     if (!mounted.isEmpty()) {
       object.withObject("/spec/template/metadata/annotations")
-          .put(CHECKSUM, HexFormat.of().formatHex(VerifiedCache.sha256(mounted.getBytes(UTF_8))));
+          .put(CHECKSUM, Sha256.hex(mounted));
     }
   }
 

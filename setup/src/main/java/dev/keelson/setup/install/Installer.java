@@ -1,5 +1,6 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.pki.EncryptionKeys;
@@ -17,16 +18,12 @@ import dev.keelson.setup.machine.Systemd;
 import dev.keelson.setup.status.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -274,12 +271,7 @@ final class Installer {
     // Sorted by key only: the order of a list's items matters.
     var flags = plan.config().values(program).values().stream()
         .map(value -> value.key().name() + "=" + value.text()).sorted().toList();
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
-          .digest(String.join("\n", flags).getBytes(StandardCharsets.UTF_8))) + "\n";
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-256", impossible);
-    }
+    return Sha256.hex(String.join("\n", flags)) + "\n";
   }
 
   private void summarize(Plan plan, boolean serverRuns) throws IOException, InterruptedException {

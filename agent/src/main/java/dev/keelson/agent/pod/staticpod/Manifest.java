@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod.staticpod;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Format;
@@ -14,8 +15,6 @@ import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -100,11 +99,7 @@ final class Manifest {
   }
 
   private static String hash(String text) {
-    try {
-      var sum = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(sum, 0, 16);
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java runtime has SHA-256", missing);
-    }
+    var sum = Sha256.of(text);
+    return HexFormat.of().formatHex(sum, 0, 16);
   }
 }

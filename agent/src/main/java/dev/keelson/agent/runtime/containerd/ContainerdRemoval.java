@@ -3,16 +3,14 @@ package dev.keelson.agent.runtime.containerd;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.gotext.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,7 +68,7 @@ public record ContainerdRemoval(Path state, List<Path> roots) {
     shims.stream().map(MachineProcesses::command).filter(words -> words.contains("-id"))
         .forEach(words -> ids.add(words.get(words.indexOf("-id") + 1)));
     for (var id : ids) {
-      Files.deleteIfExists(SHIM_SOCKETS.resolve(sha256(socket() + "/" + NAMESPACE + "/" + id)));
+      Files.deleteIfExists(SHIM_SOCKETS.resolve(socketName(socket() + "/" + NAMESPACE + "/" + id)));
     }
     MachineProcesses.terminate(shims, Duration.ZERO);
     for (var container : OwnedFiles.entries(RUNC)) {
@@ -111,12 +109,7 @@ public record ContainerdRemoval(Path state, List<Path> roots) {
   }
 
   /** The name of a shim's socket, as containerd derives it. */
-  private static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-256", impossible);
-    }
+  private static String socketName(String text) {
+    return Sha256.hex(text);
   }
 }

@@ -4,6 +4,7 @@ import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.agent.runtime.cri.proto.Image;
+import dev.keelson.gotext.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,10 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -149,11 +147,12 @@ final class PullRecords {
 
   private static String line(Image image, ImageName name, Optional<AuthConfig> credentials) {
     return name.repository() + " " + credentials
-        .map(login -> digest(image.getId() + "\0" + login.getUsername() + "\0" + login.getPassword())).orElse(ANYONE);
+        .map(login -> Sha256.hex(image.getId() + "\0" + login.getUsername() + "\0" + login.getPassword()))
+        .orElse(ANYONE);
   }
 
   private Path record(Image image) {
-    return records.resolve(digest(image.getId()));
+    return records.resolve(Sha256.hex(image.getId()));
   }
 
   private List<Marker> markers() throws IOException {
@@ -186,14 +185,5 @@ final class PullRecords {
   /** A file that is cut short allows less, never more, so it needs no atomic replacement. */
   private static void write(Path file, List<String> lines) throws IOException {
     Files.write(file, lines, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-  }
-
-  private static String digest(String text) {
-    try {
-      return HexFormat.of().formatHex(
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new AssertionError("every Java has SHA-256", impossible);
-    }
   }
 }

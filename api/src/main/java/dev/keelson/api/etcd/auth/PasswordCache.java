@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.auth;
 
+import dev.keelson.gotext.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +21,9 @@ final class PasswordCache {
 
   /** The cache key for this password and hash. */
   static byte[] proof(byte[] password, String hash) {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256");
-      digest.update(hash.getBytes(StandardCharsets.UTF_8)); // all of one length, so nothing has to part the two
-      return digest.digest(password);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("SHA-256 is not available", impossible);
-    }
+    var digest = Sha256.newDigest();
+    digest.update(hash.getBytes(StandardCharsets.UTF_8)); // all of one length, so nothing has to part the two
+    return digest.digest(password);
   }
 
   boolean has(byte[] proof) {

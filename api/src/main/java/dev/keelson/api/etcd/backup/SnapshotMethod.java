@@ -7,6 +7,7 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.SnapshotResponse;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import io.grpc.Metadata;
@@ -18,7 +19,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +128,7 @@ public final class SnapshotMethod {
 
     private void send(Path file) throws IOException, InterruptedException {
       long remaining = Files.size(file);
-      MessageDigest sum = sha256();
+      MessageDigest sum = Sha256.newDigest();
       try (InputStream in = Files.newInputStream(file)) {
         var piece = new byte[PIECE_BYTES];
         for (int length; (length = in.readNBytes(piece, 0, PIECE_BYTES)) > 0;) {
@@ -146,14 +146,6 @@ public final class SnapshotMethod {
       }
       call.sendMessage(SnapshotResponse.newBuilder()
           .setBlob(piece).setRemainingBytes(remaining).setVersion(storageVersion).build());
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("SHA-256 is not available", missing);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.offline;
 import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.store.disk.FileSync;
 import dev.keelson.store.disk.PrivateFiles;
 import dev.keelson.store.model.Bytes;
@@ -13,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public record Snapshot(Path file) {
       throw new IOException("snapshot missing hash but --skip-hash-check=false");
     }
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), READ_BYTES)) {
-      MessageDigest sum = MessageDigest.getInstance("SHA-256");
+      MessageDigest sum = Sha256.newDigest();
       byte[] piece = new byte[SECTOR_BYTES];
       for (long left = size - SUM_BYTES; left > 0; left -= SECTOR_BYTES) {
         sum.update(piece, 0, in.readNBytes(piece, 0, SECTOR_BYTES));
@@ -80,8 +80,6 @@ public record Snapshot(Path file) {
       if (!Arrays.equals(expected, found)) {
         throw new IOException("expected sha256 " + numbers(expected) + ", got " + numbers(found));
       }
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("SHA-256 is not available", missing);
     }
   }
 

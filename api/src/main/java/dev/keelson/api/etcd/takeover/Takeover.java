@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.offline.EtcdWal;
 import dev.keelson.api.etcd.offline.KeyRow;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.Store;
@@ -17,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,7 +181,7 @@ public final class Takeover {
    */
   private record State(Bytes source, long revision) {
     static State of(BoltReader database) throws IOException {
-      MessageDigest sum = sha256();
+      MessageDigest sum = Sha256.newDigest();
       long[] revision = {0};
       database.read(KeyRow.BUCKET, (row, value) -> {
         sum.update(row.array());
@@ -252,13 +252,5 @@ public final class Takeover {
   private static long ttlSeconds(Bytes message) throws IOException {
     var fields = UnknownFieldSet.parseFrom(message.array());
     return fields.getField(LEASE_TTL_FIELD).getVarintList().stream().findFirst().orElse(0L);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("SHA-256 is not available", missing);
-    }
   }
 }

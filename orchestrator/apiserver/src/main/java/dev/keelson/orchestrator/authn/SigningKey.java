@@ -10,7 +10,7 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
-import dev.keelson.orchestrator.user.VerifiedCache;
+import dev.keelson.gotext.Sha256;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -23,7 +23,7 @@ import java.util.Base64;
  */
 record SigningKey(PublicKey key, String id, JWSAlgorithm algorithm) {
   static SigningKey of(PublicKey key) {
-    var id = Base64.getUrlEncoder().withoutPadding().encodeToString(VerifiedCache.sha256(key.getEncoded()));
+    var id = Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(key.getEncoded()));
     return new SigningKey(key, id, algorithm(key));
   }
 

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.openapi;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.resource.Resource;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HexFormat;
 
@@ -13,7 +12,7 @@ final class Fingerprint {
 
   /** @param tables all texts that documents are built from: types and descriptions */
   Fingerprint(byte[]... tables) {
-    var digest = sha256();
+    var digest = Sha256.newDigest();
     for (var table : tables) {
       digest.update(table);
     }
@@ -27,7 +26,7 @@ final class Fingerprint {
    * @param more of what else is in it
    */
   String of(Collection<Resource> resources, String more) {
-    var digest = sha256();
+    var digest = Sha256.newDigest();
     digest.update(tables);
     digest.update(more.getBytes(StandardCharsets.UTF_8));
     for (var resource : resources) {
@@ -38,13 +37,5 @@ final class Fingerprint {
           .ifPresent(digest::update);
     }
     return HexFormat.of().withUpperCase().formatHex(digest.digest());
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

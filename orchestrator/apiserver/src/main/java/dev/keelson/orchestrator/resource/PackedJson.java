@@ -2,14 +2,12 @@ package dev.keelson.orchestrator.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.gotext.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -30,13 +28,11 @@ public final class PackedJson {
 
   public static PackedJson of(JsonNode value) {
     var packed = new ByteArrayOutputStream();
-    try (var out = new DigestOutputStream(new DeflaterOutputStream(packed), MessageDigest.getInstance("SHA-256"))) {
+    try (var out = new DigestOutputStream(new DeflaterOutputStream(packed), Sha256.newDigest())) {
       JSON.writeValue(out, value);
-      return new PackedJson(packed.toByteArray(), HexFormat.of().formatHex(out.getMessageDigest().digest()));
+      return new PackedJson(packed.toByteArray(), Sha256.hex(out.getMessageDigest()));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
     }
   }
 

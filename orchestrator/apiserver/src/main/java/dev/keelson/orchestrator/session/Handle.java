@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.session;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.user.Names;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -21,7 +19,7 @@ record Handle(String owner, Secret secret) {
     // A tenant can create any number of service accounts.
     var owner = Names.ServiceAccount.of(user).map(account -> Names.SERVICE_ACCOUNTS + ":" + account.namespace())
         .orElse(user);
-    return new Handle(HexFormat.of().formatHex(VerifiedCache.sha256(owner.getBytes(UTF_8)), 0, OWNER_BYTES),
+    return new Handle(HexFormat.of().formatHex(Sha256.of(owner), 0, OWNER_BYTES),
         Secret.generate(random));
   }
 

@@ -15,11 +15,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpServer;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.storage.MemoryStore;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import dev.keelson.serving.http.tls.KeyStores;
 import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
@@ -395,7 +395,7 @@ final class ConsoleSessionTest {
         parameters(request[2]).keySet().stream().sorted().toList(), "only the header names the client");
     var verifier = requireNonNull(parameters(request[2]).get("code_verifier"));
     assertEquals(started.get("code_challenge"),
-        Base64.getUrlEncoder().withoutPadding().encodeToString(VerifiedCache.sha256(verifier.getBytes(UTF_8))));
+        Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(verifier)));
     assertEquals("/ui/", finishOidc(browser, startOidc(browser, "//example.com/ui/", "")));
   }
 

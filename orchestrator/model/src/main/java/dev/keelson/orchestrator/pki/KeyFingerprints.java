@@ -1,15 +1,13 @@
 package dev.keelson.orchestrator.pki;
 
+import dev.keelson.gotext.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,10 +83,6 @@ public record KeyFingerprints(List<String> authorities, List<String> tokenKeys, 
   }
 
   static String fingerprint(PublicKey key) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("the Java runtime does not support SHA-256", impossible);
-    }
+    return Sha256.hex(key.getEncoded());
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.user;
 
+import dev.keelson.gotext.Sha256;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateException;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Date;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +123,7 @@ public final class ClientCertificates {
 
   private static Optional<User> user(X509Certificate certificate, byte[] der) {
     var subject = Subject.of(certificate.getSubjectX500Principal());
-    var id = "X509SHA256=" + HexFormat.of().formatHex(VerifiedCache.sha256(der));
+    var id = "X509SHA256=" + Sha256.hex(der);
     return subject.commonName().isEmpty() ? Optional.empty() : Optional.of(new User(
         subject.commonName(), Subject.uid(certificate.getSubjectX500Principal()), subject.organizations(),
         Map.of(Names.CREDENTIAL_ID, List.of(id))));

@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.user;
 
+import dev.keelson.gotext.Sha256;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,16 +28,7 @@ public final class VerifiedCache<V> {
 
   /** Under which a credential is remembered. */
   public static ByteBuffer key(byte[] credential) {
-    return ByteBuffer.wrap(sha256(credential)).asReadOnlyBuffer();
-  }
-
-  /** Of some bytes. */
-  public static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("the Java runtime does not support SHA-256", missing);
-    }
+    return ByteBuffer.wrap(Sha256.of(credential)).asReadOnlyBuffer();
   }
 
   /** Empty when it is not known, or not any more. */

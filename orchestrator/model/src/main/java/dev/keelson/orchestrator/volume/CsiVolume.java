@@ -1,13 +1,10 @@
 package dev.keelson.orchestrator.volume;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import dev.keelson.orchestrator.value.InvalidValue;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -115,6 +112,6 @@ public record CsiVolume(String name, JsonNode spec, Origin origin) {
 
   /** In hexadecimal, as Kubernetes puts it into the names and paths of volumes. */
   public static String sha256(String text) {
-    return HexFormat.of().formatHex(VerifiedCache.sha256(text.getBytes(UTF_8)));
+    return Sha256.hex(text);
   }
 }

@@ -1,11 +1,10 @@
 package dev.keelson.orchestrator.program.manifests;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.client.apply.Inventory;
 import dev.keelson.orchestrator.client.apply.ObjectId;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -87,7 +86,7 @@ record Copy(String name, Holder holder, String path, long modified, long applies
   }
 
   static String digest(String text) {
-    return HexFormat.of().formatHex(VerifiedCache.sha256(text.getBytes(UTF_8)), 0, 8);
+    return HexFormat.of().formatHex(Sha256.of(text), 0, 8);
   }
 
   /** A path as a part of an object's name. */

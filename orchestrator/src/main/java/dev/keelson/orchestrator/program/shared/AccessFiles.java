@@ -1,14 +1,11 @@
 package dev.keelson.orchestrator.program.shared;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.TextFile;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.user.VerifiedCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,7 +81,7 @@ public final class AccessFiles {
     var own = new TreeMap<String, String>();
     for (var file : files.entrySet()) {
       own.put(file.getKey(),
-          HexFormat.of().formatHex(VerifiedCache.sha256(TextFile.read(file.getValue()).text().getBytes(UTF_8))));
+          Sha256.hex(TextFile.read(file.getValue()).text()));
     }
     var all = record.read().map(Digests::servers).orElse(Map.of());
     if (!own.equals(all.getOrDefault(server, Map.of()))) {

@@ -1,9 +1,7 @@
 package dev.keelson.agent.network.proxy.iptables;
 
 import dev.keelson.agent.network.proxy.plan.Endpoint;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.keelson.gotext.Sha256;
 
 /** Names chains as kube-proxy does: with a hash, because a name may have at most 28 characters. */
 final class ChainName {
@@ -27,16 +25,12 @@ final class ChainName {
   }
 
   private static String digest(String text) {
-    try {
-      var bytes = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      var name = new StringBuilder();
-      for (int bit = 0; name.length() < DIGITS; bit += 5) {
-        int pair = ((bytes[bit / 8] & 0xff) << 8) | (bytes[bit / 8 + 1] & 0xff);
-        name.append(BASE_32.charAt((pair >> (11 - bit % 8)) & 31));
-      }
-      return name.toString();
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible); // Every Java has it.
+    var bytes = Sha256.of(text);
+    var name = new StringBuilder();
+    for (int bit = 0; name.length() < DIGITS; bit += 5) {
+      int pair = ((bytes[bit / 8] & 0xff) << 8) | (bytes[bit / 8 + 1] & 0xff);
+      name.append(BASE_32.charAt((pair >> (11 - bit % 8)) & 31));
     }
+    return name.toString();
   }
 }

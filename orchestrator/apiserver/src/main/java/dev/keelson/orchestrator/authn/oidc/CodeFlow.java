@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.gotext.GoQuote;
-import dev.keelson.orchestrator.user.VerifiedCache;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.webhook.HttpEndpoint;
 import dev.keelson.serving.http.Header;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class CodeFlow {
   public String authorizationUrl(Attempt attempt, List<String> scopes) throws IOException {
     var endpoint = endpoint("authorization_endpoint");
     var challenge = Base64.getUrlEncoder().withoutPadding()
-        .encodeToString(VerifiedCache.sha256(attempt.verifier.getBytes(UTF_8)));
+        .encodeToString(Sha256.of(attempt.verifier));
     return endpoint + (endpoint.contains("?") ? "&" : "?") + String.join("&", "response_type=code",
         pair("client_id", clientId), pair("redirect_uri", attempt.redirectUri), pair("scope", String.join(" ", scopes)),
         pair("state", attempt.state), pair("nonce", attempt.nonce), pair("code_challenge", challenge),

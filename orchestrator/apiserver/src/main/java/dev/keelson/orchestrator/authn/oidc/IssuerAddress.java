@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.authn.oidc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.keelson.gotext.GoQuote;
-import dev.keelson.orchestrator.user.VerifiedCache;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.value.Url;
 import dev.keelson.orchestrator.webhook.HttpEndpoint;
 import dev.keelson.serving.http.Header;
@@ -13,7 +11,6 @@ import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -46,7 +43,7 @@ public record IssuerAddress(String url, String discoveryUrl, List<X509Certificat
 
   /** The issuer as a label of metrics. */
   String hash() {
-    return "sha256:" + HexFormat.of().formatHex(VerifiedCache.sha256(url.getBytes(UTF_8)));
+    return "sha256:" + Sha256.hex(url);
   }
 
   /** The body of a document; redirects are followed to https URLs, without the token. */

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.client.review;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.status.Refusals;
@@ -12,12 +11,9 @@ import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +68,7 @@ public final class ClientAuthentication {
     if (words.length < 2 || !words[0].equalsIgnoreCase("bearer")) {
       return Optional.empty();
     }
-    var digest = digest(words[1]);
+    var digest = Sha256.hex(words[1]);
     var known = tokens.find(digest);
     if (known.isPresent()) {
       return known.get();
@@ -80,14 +76,6 @@ public final class ClientAuthentication {
     var user = review(words[1]);
     tokens.put(digest, user, user.isPresent() ? KNOWN : UNKNOWN);
     return user;
-  }
-
-  private static String digest(String token) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("the Java runtime does not support SHA-256", missing);
-    }
   }
 
   private Optional<User> review(String token) {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program.backup.file;
 
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -21,7 +22,7 @@ public final class BackupFile implements AutoCloseable {
   private BackupFile(FileChannel channel, String name) throws IOException {
     this.channel = channel;
     this.name = name;
-    var in = new DigestInputStream(from(0), Header.sha256());
+    var in = new DigestInputStream(from(0), Sha256.newDigest());
     this.header = Header.read(in, name);
     Chunks.skip(in, name);
     byte[] sum = in.getMessageDigest().digest();

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.program.backup.file;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.orchestrator.program.shared.Records;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -39,7 +40,7 @@ public final class BackupWriter {
     var salt = HexFormat.of().formatHex(saltBytes);
     byte[] header = new Header(manifest, salt, secret.box(salt).seal(key, random)).encode();
 
-    var summed = new DigestOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), Header.sha256());
+    var summed = new DigestOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), Sha256.newDigest());
     summed.write(header);
     try (var deflater = new Deflater(Deflater.BEST_SPEED)) {
       // Closed only after success: a body that has failed must not get a regular end.

@@ -1,13 +1,12 @@
 package dev.keelson.orchestrator.program.backup.file;
 
+import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.program.shared.Records;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -32,7 +31,7 @@ record Header(Manifest manifest, String salt, String sealedKey) {
     byte[] json = Records.encode(this);
     var bytes = ByteBuffer.allocate(FIXED_BYTES + json.length + SUM_BYTES)
         .put(MAGIC).putInt(FORMAT).putInt(json.length).put(json);
-    var sum = sha256();
+    var sum = Sha256.newDigest();
     sum.update(bytes.array(), 0, bytes.position());
     return bytes.put(sum.digest()).array();
   }
@@ -58,7 +57,7 @@ record Header(Manifest manifest, String salt, String sealedKey) {
     if (expected.length < SUM_BYTES) {
       throw Damage.truncated(name);
     }
-    var sum = sha256();
+    var sum = Sha256.newDigest();
     sum.update(fixed);
     if (!Arrays.equals(sum.digest(json), expected)) {
       throw Damage.changed(name);
@@ -69,13 +68,5 @@ record Header(Manifest manifest, String salt, String sealedKey) {
     }
     return new Read(Records.decode(json, Header.class).orElseThrow(() -> Damage.changed(name)),
         ByteBuffer.allocate(FIXED_BYTES + length + SUM_BYTES).put(fixed).put(json).put(expected));
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("the Java runtime does not support SHA-256", impossible);
-    }
   }
 }
