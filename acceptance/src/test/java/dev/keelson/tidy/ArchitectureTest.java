@@ -18,7 +18,8 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.net.HttpURLConnection;
+import java.net.URL;
+import java.net.URLConnection;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
@@ -243,10 +244,11 @@ final class ArchitectureTest {
       onlyIn("java.net.http..", "dev.keelson.dist.training..",
           "dev.keelson.orchestrator.client.https..", "dev.keelson.orchestrator.client.join..");
 
+  /** Use {@code serving.http.client}. */
   @ArchTest
-  static final ArchRule the_api_server_and_the_agent_do_not_use_url_connections = noClasses()
-      .that().resideInAnyPackage("dev.keelson.orchestrator..", "dev.keelson.agent..")
-      .should().dependOnClassesThat().areAssignableTo(HttpURLConnection.class);
+  static final ArchRule nothing_uses_url_connections = noClasses()
+      .should().dependOnClassesThat().areAssignableTo(URLConnection.class)
+      .orShould().callMethod(URL.class, "openStream");
 
   @ArchTest
   static final ArchRule etcdctl_shares_only_messages_texts_and_discovery_with_the_server = noClasses()

@@ -19,12 +19,11 @@ import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.serving.http.client.UrlClient;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +39,7 @@ final class Readiness implements AutoCloseable {
   /** Enough for an emulated machine. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
   private static final Duration PAUSE = Duration.ofMillis(150);
-  private static final int CONNECT_MILLIS_MAX = 1000;
+  private static final UrlClient HTTP = new UrlClient(Duration.ofSeconds(1), Duration.ofSeconds(5));
   private static final int RESTARTS_MAX = 10;
   private static final int TAIL_BYTES = 8 << 10;
 
@@ -190,13 +189,8 @@ final class Readiness implements AutoCloseable {
   }
 
   private boolean isStoreHealthy(int index) throws IOException {
-    try (var socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), layout.clientPort(index)),
-          CONNECT_MILLIS_MAX);
-      socket.setSoTimeout(5 * CONNECT_MILLIS_MAX);
-      socket.getOutputStream().write(
-          "GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(UTF_8));
-      return new String(socket.getInputStream().readNBytes(TAIL_BYTES), UTF_8).contains("\"health\":\"true\"");
+    try (var body = HTTP.get(URI.create("http://127.0.0.1:" + layout.clientPort(index) + "/health"))) {
+      return new String(body.readNBytes(TAIL_BYTES), UTF_8).contains("\"health\":\"true\"");
     }
   }
 

@@ -7,10 +7,11 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.program.status.MemberRoutes;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.client.UrlClient;
 import dev.keelson.setup.config.MachineConfig;
 import java.io.IOException;
-import java.net.Proxy;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,7 +78,8 @@ final class ClusterParts {
           .flatMap(urls -> Stream.of(urls.split(",", -1))).filter(each -> each.startsWith("http://")).findFirst()
           .orElseThrow(() -> new IOException("the store has no http:// URL; set listen-metrics-urls"));
       try {
-        return Part.head(URI.create(url).resolve("/metrics").toURL().openConnection(Proxy.NO_PROXY).getInputStream());
+        // No timeouts: --timeout limits each part.
+        return Part.head(new UrlClient(Duration.ZERO, Duration.ZERO).get(URI.create(url).resolve("/metrics")));
       } catch (IOException silent) {
         throw new IOException(url + ": " + Causes.ofConnection(silent), silent);
       }

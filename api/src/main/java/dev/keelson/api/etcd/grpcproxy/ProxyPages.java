@@ -10,6 +10,7 @@ import dev.keelson.api.proto.etcd.KVGrpc;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.client.UrlClient;
 import dev.keelson.serving.metrics.Registry;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -19,10 +20,10 @@ import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -32,7 +33,7 @@ import javax.net.ssl.SSLContext;
 record ProxyPages(Channel members, List<URI> endpoints, SSLContext tls, Registry registry, Executor blocking)
     implements HttpHandler {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-  private static final int METRICS_TIMEOUT_MILLIS = 5_000;
+  private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(5);
   private static final int METRICS_BYTES_MAX = 8 << 20;
 
   @Override
@@ -86,13 +87,7 @@ record ProxyPages(Channel members, List<URI> endpoints, SSLContext tls, Registry
   }
 
   private byte[] fetch(URI url) throws IOException {
-    var connection = url.toURL().openConnection(Proxy.NO_PROXY);
-    if (connection instanceof HttpsURLConnection secure) {
-      secure.setSSLSocketFactory(tls.getSocketFactory());
-    }
-    connection.setConnectTimeout((int) TIMEOUT.toMillis());
-    connection.setReadTimeout(METRICS_TIMEOUT_MILLIS);
-    try (var body = connection.getInputStream()) {
+    try (var body = new UrlClient(Optional.of(tls), Proxy.NO_PROXY, TIMEOUT, METRICS_TIMEOUT).get(url)) {
       return body.readNBytes(METRICS_BYTES_MAX);
     }
   }

@@ -4,9 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.client.UrlClient;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -14,7 +15,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Optional;
 
 /** A directory in the v2 keys of another etcd. */
 record DiscoveryKeys(URI directory, Proxy proxy) implements DiscoveryRegistry {
@@ -82,33 +84,22 @@ record DiscoveryKeys(URI directory, Proxy proxy) implements DiscoveryRegistry {
   }
 
   private Answer ask(String method, String rest, String form, Duration limit) throws IOException, Refusal {
-    var url = URI.create(directory.toString().replaceFirst("/+$", "") + rest).toURL();
-    if (!(url.openConnection(proxy) instanceof HttpURLConnection http)) {
-      throw new IOException("the discovery URL is not an HTTP URL");
-    }
-    http.setConnectTimeout((int) CONNECT_MAX.toMillis());
-    http.setReadTimeout((int) limit.toMillis());
-    http.setRequestMethod(method);
-    try {
-      if (!form.isEmpty()) {
-        http.setDoOutput(true);
-        http.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-        http.getOutputStream().write(form.getBytes(StandardCharsets.US_ASCII));
+    var url = URI.create(directory.toString().replaceFirst("/+$", "") + rest);
+    List<Header> headers =
+        form.isEmpty() ? List.of() : List.of(new Header("Content-Type", "application/x-www-form-urlencoded"));
+    var response = new UrlClient(Optional.empty(), proxy, CONNECT_MAX, limit)
+        .send(method, url, headers, form.getBytes(StandardCharsets.US_ASCII));
+    try (var body = response.body()) {
+      if (response.head().status() >= 500) {
+        throw new IOException("server error " + response.head().status());
       }
-      int status = http.getResponseCode();
-      if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
-        throw new IOException("server error " + status);
-      }
-      try (var body = status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
-        return new Answer(accepted(body), http.getHeaderFieldLong("X-Etcd-Index", 0));
-      }
-    } finally {
-      http.disconnect();
+      var index = response.head().first("X-Etcd-Index");
+      return new Answer(accepted(body), index.matches("\\d{1,18}") ? Long.parseLong(index) : 0);
     }
   }
 
-  private static JsonNode accepted(@Nullable InputStream body) throws IOException, Refusal {
-    var json = body == null ? MissingNode.getInstance() : json(body);
+  private static JsonNode accepted(InputStream body) throws IOException, Refusal {
+    var json = json(body);
     if (json.has("errorCode")) {
       int code = json.path("errorCode").asInt();
       throw new Refusal(code, "%d: %s (%s) [%s]".formatted(code, json.path("message").asText(),

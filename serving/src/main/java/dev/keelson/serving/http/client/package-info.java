@@ -6,6 +6,8 @@
  * connecting, set the {@code Host} header, and use the connection after a protocol upgrade. It has no threads and no
  * pool: the calling thread owns the connection and enforces its own deadline.
  *
+ * <p>{@link dev.keelson.serving.http.client.UrlClient} does these steps for callers that only have a URL.
+ *
  * <p>Must not know: etcd, Kubernetes, which addresses and certificates are acceptable.
  */
 @NullMarked
