@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-gotext</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-meter</artifactId>
     </dependency>
     <dependency>

@@ -20,6 +20,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.net.URL;
 import java.net.URLConnection;
+import java.nio.file.CopyOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
@@ -285,6 +288,16 @@ final class ArchitectureTest {
   static final ArchRule one_class_sets_up_sha256 = noClasses()
       .that(not(named("Sha256", "MemberIds", "http.Handshake", "discovery.Aggregate", "S3Target")))
       .should().callMethod(MessageDigest.class, "getInstance", String.class);
+
+  @ArchTest
+  static final ArchRule one_class_replaces_files = noClasses()
+      .that(not(named("file.AtomicFile",
+          // These move directories, symbolic links or logs.
+          "NewMember", "checkpoint.Staging", "StoreDirectory", "install.Replacement", "CniDirectories",
+          "VersionedFiles", "LogRotation", "RotatingFile",
+          // These files need not survive a power cut, and are written too often for a sync.
+          "oci.Scratch", "VisibleFiles", "UnsentReports")))
+      .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class);
 
   private static ArchRule knowsOnlyTheModel(String home, String... libraries) {
     return noClasses().that().resideInAPackage(home).should().dependOnClassesThat(

@@ -2,7 +2,7 @@ package dev.keelson.acceptance.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
@@ -17,10 +17,10 @@ final class PowerCutIT {
     try (var machines = Machines.start(1)) {
       var disk = machines.machine(0).disk();
       var key = machines.machine(0).space().seenFromOutside(disk.directory()).resolve("ca.key");
-      WholeFile.writeSecret(key, "first");
+      AtomicFile.writeSecret(key, "first");
       disk.forgetWhatWasNotForced();
       assertEquals("first", Files.readString(key));
-      WholeFile.writeSecret(key, "second");
+      AtomicFile.writeSecret(key, "second");
       disk.forgetWhatWasNotForced();
       assertEquals("second", Files.readString(key));
     }

@@ -3,12 +3,10 @@ package dev.keelson.agent.device;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -62,22 +60,12 @@ public record CheckpointFiles<T>(Path directory, Class<T> type) {
   }
 
   public void write(String key, T value) throws IOException {
-    var draft = directory.resolve(key + DRAFT);
     Files.createDirectories(directory);
-    Files.write(draft, Format.JSON.writeValueAsBytes(value));
-    force(draft);
-    Files.move(draft, directory.resolve(key + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
-    force(directory);
+    AtomicFile.at(directory.resolve(key + SUFFIX)).withDraft(key + DRAFT).write(Format.JSON.writeValueAsBytes(value));
   }
 
   public void delete(String key) throws IOException {
     Files.deleteIfExists(directory.resolve(key + DRAFT));
     Files.deleteIfExists(directory.resolve(key + SUFFIX));
-  }
-
-  private static void force(Path path) throws IOException {
-    try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.dist.console;
 
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class Browser {
       return Optional.empty();
     }
     var page = Path.of(directory, "keelson-console.html");
-    WholeFile.writeSecret(page, "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url="
+    AtomicFile.writeSecret(page, "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url="
         + link.replace("&", "&amp;").replace("\"", "&quot;") + "\">\n");
     return Optional.of(page);
   }

@@ -1,14 +1,15 @@
 package dev.keelson.images.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
 import dev.keelson.images.oci.Tar;
-import dev.keelson.images.oci.WholeFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
@@ -30,7 +31,8 @@ public final class ArchiveWriter {
   private ArchiveWriter() {}
 
   public static void write(Map<ImageName, Image> images, Path file) throws IOException {
-    WholeFile.write(file, out -> write(images, out));
+    Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+    AtomicFile.at(file).withHiddenDraft().write(out -> write(images, out));
   }
 
   /** Closes the stream. */

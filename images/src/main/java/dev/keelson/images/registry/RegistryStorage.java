@@ -1,15 +1,14 @@
 package dev.keelson.images.registry;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Json;
 import dev.keelson.images.oci.Scratch;
-import dev.keelson.images.oci.WholeFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -51,7 +50,7 @@ public record RegistryStorage(Path directory) {
     for (var blob : image.blobs()) {
       var file = blobFile(blob.sha256());
       if (!Files.exists(file)) {
-        WholeFile.link(file, blob.file());
+        addBlob(file, blob.file());
       }
       var kind = blob.equals(image.manifest()) ? "_manifests/revisions" : "_layers";
       link(place.resolve(kind + "/sha256/" + blob.sha256()), blob);
@@ -60,10 +59,27 @@ public record RegistryStorage(Path directory) {
     link(place.resolve("_manifests/tags/" + tag + "/current"), image.manifest());
   }
 
+  /** Takes no further space if both files are in one file system. */
+  private static void addBlob(Path file, Path source) throws IOException {
+    var part = Files.createDirectories(file.resolveSibling("")).resolve("." + file.getFileName() + ".part");
+    Files.deleteIfExists(part);
+    try {
+      try {
+        Files.createLink(part, source);
+      } catch (IOException otherFileSystem) {
+        Files.copy(source, part);
+      }
+      AtomicFile.commit(part, file);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
   private static void link(Path place, Blob blob) throws IOException {
     var file = place.resolve("link");
     if (!Files.exists(file) || !Files.readString(file).equals(blob.digest())) {
-      WholeFile.write(file, out -> out.write(blob.digest().getBytes(US_ASCII)));
+      Files.createDirectories(place);
+      AtomicFile.at(file).withHiddenDraft().write(blob.digest());
     }
   }
 

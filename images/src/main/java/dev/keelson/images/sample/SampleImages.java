@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.gotext.Sha256;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.images.build.Layer;
 import dev.keelson.images.build.Machine;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
-import dev.keelson.images.oci.WholeFile;
 import dev.keelson.images.registry.RegistryStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ public final class SampleImages {
         var made = storage.directory().resolve(MADE);
         Files.deleteIfExists(made);
         put(storage, scratch, _ -> true);
-        WholeFile.write(made, out -> out.write(fingerprint.getBytes(UTF_8)));
+        AtomicFile.at(made).withHiddenDraft().write(fingerprint);
       }
     });
   }

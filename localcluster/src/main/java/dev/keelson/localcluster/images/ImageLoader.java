@@ -1,11 +1,11 @@
 package dev.keelson.localcluster.images;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.stream.Collectors.joining;
 
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Blob;
@@ -18,7 +18,6 @@ import dev.keelson.localcluster.images.ImageTarget.Mirror;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -111,7 +110,7 @@ public final class ImageLoader {
       }
       for (var node : target.nodes()) {
         for (var name : images.keySet()) {
-          Files.move(staged(node, name), node.archive(name), ATOMIC_MOVE);
+          AtomicFile.commit(staged(node, name), node.archive(name));
         }
       }
     } finally {
@@ -128,9 +127,7 @@ public final class ImageLoader {
     Files.createDirectories(node.directory());
     var file = staged(node, name);
     ArchiveWriter.write(Map.of(name, image), new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES));
-    try (var channel = FileChannel.open(file, WRITE)) {
-      channel.force(true);
-    }
+    FileSync.sync(file); // so that a full disk fails before any archive changes
   }
 
   /** Agents ignore files whose names begin with a dot. */

@@ -2,6 +2,7 @@ package dev.keelson.localcluster.machine;
 
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Running;
@@ -10,10 +11,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,17 +103,8 @@ public final class Executor {
   /** The draft's name begins with a dot: a node starts every other file in services/. */
   private void write(Step.Write write) throws IOException {
     var file = write.file();
-    var directory = file.resolveSibling("");
-    createDirectories(directory);
-    var draft = directory.resolve(".draft");
-    Files.deleteIfExists(draft);
-    Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(draft, write.text());
-    Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(write.permissions()));
-    try (var channel = FileChannel.open(draft)) {
-      channel.force(true);
-    }
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    createDirectories(file.resolveSibling(""));
+    AtomicFile.at(file).withDraft(".draft").withMode(write.permissions()).write(write.text());
   }
 
   /** Whatever the umask, other accounts may read the cluster's settings; secrets have their own permissions. */

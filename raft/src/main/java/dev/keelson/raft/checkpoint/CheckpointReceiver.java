@@ -1,5 +1,6 @@
 package dev.keelson.raft.checkpoint;
 
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.model.Bytes;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -106,9 +106,8 @@ final class CheckpointReceiver {
   private void endFile(int crc32c) throws IOException {
     Incoming file = file();
     require((int) file.crc.getValue() == crc32c, "checksum mismatch in " + file.target);
-    file.channel.force(true);
     closeFile();
-    Files.move(unfinished(file.target), file.target, StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.commit(unfinished(file.target), file.target);
     files.add(file.target);
   }
 

@@ -1,7 +1,7 @@
 package dev.keelson.raft.disk;
 
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.store.command.LogPosition;
-import dev.keelson.store.disk.FileSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;

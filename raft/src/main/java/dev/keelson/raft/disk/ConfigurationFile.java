@@ -1,6 +1,5 @@
 package dev.keelson.raft.disk;
 
-import dev.keelson.store.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ public final class ConfigurationFile {
   }
 
   public void write(LogEntryProto configuration) throws IOException {
-    AtomicFile.write(file, configuration.toByteArray());
+    LogFiles.replace(file, configuration.toByteArray());
   }
 
   /**

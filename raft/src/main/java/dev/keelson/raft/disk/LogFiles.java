@@ -1,9 +1,9 @@
 package dev.keelson.raft.disk;
 
+import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.raft.proposal.EntryCodec;
 import dev.keelson.store.command.LogPosition;
-import dev.keelson.store.disk.AtomicFile;
-import dev.keelson.store.disk.FileSync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +97,12 @@ public final class LogFiles {
 
   /** Replaces a {@link #VOTE} file, in Ratis' format. {@code votedFor} is empty before the member has voted. */
   public static void writeVote(Path file, long term, String votedFor) throws IOException {
-    AtomicFile.write(file, ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(StandardCharsets.UTF_8));
+    replace(file, ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Replaces one of Ratis' small files. The draft has Ratis' name for it. */
+  static void replace(Path file, byte[] content) throws IOException {
+    AtomicFile.commit(Files.write(file.resolveSibling(file.getFileName() + ".tmp"), content), file);
   }
 
   /**

@@ -3,7 +3,7 @@ package dev.keelson.setup.config;
 import dev.keelson.api.etcd.local.NewMember;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public record DataGuard(Path config, Program program, Path data) {
     if (!hasData()) {
       Files.deleteIfExists(marker(config, program));
     } else if (!isMarked()) {
-      WholeFile.writeSecret(marker(config, program),
+      AtomicFile.writeSecret(marker(config, program),
           "While this file exists, keelson " + program.command() + " does not start without its data.\n");
     }
   }

@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.agent.network.balancer.VirtualAddressCheck;
 import dev.keelson.gotext.HostName;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.http.HostAddress;
 import dev.keelson.setup.check.LinuxProbe;
@@ -71,7 +71,7 @@ final class LinuxHost extends LinuxProbe implements Host {
 
   @Override
   public void write(Path file, String text) throws IOException {
-    WholeFile.writeSecret(Files.exists(file) ? file.toRealPath() : file, text); // a symbolic link stays one
+    AtomicFile.writeSecret(Files.exists(file) ? file.toRealPath() : file, text); // a symbolic link stays one
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.program.backup.file.Contents;
 import dev.keelson.setup.machine.MachineLayout;
-import dev.keelson.store.disk.FileSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.store.disk.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ record Staging(Path serverData) {
 
   /** Records that the machine's files are being replaced, from that backup or, if it is empty, from its own data. */
   void begin(String backup) throws IOException {
-    WholeFile.writeSecret(source(), backup);
+    AtomicFile.writeSecret(source(), backup);
   }
 
   /** The argument of {@link #begin}, until {@link #finish}. */

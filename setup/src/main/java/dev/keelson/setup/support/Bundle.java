@@ -2,6 +2,7 @@ package dev.keelson.setup.support;
 
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -97,7 +98,7 @@ final class Bundle implements AutoCloseable {
     } catch (IOException failed) {
       throw cannotWrite(failed);
     }
-    Files.move(draft, file);
+    AtomicFile.commitNew(draft, file);
     return missing.stream().map(redactor::redact).toList();
   }
 

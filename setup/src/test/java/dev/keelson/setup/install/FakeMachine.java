@@ -1,9 +1,9 @@
 package dev.keelson.setup.install;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
-import dev.keelson.orchestrator.pki.WholeFile;
 import dev.keelson.setup.check.FakeProbe;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
@@ -137,7 +137,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
 
   @Override
   public void write(Path file, String text) throws IOException {
-    WholeFile.writeSecret(file, text);
+    AtomicFile.writeSecret(file, text);
     changed("write " + file.getFileName());
   }
 

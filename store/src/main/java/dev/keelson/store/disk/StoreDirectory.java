@@ -1,10 +1,11 @@
 package dev.keelson.store.disk;
 
+import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.gotext.file.FileSync;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -129,11 +130,7 @@ public final class StoreDirectory {
 
   /** Written aside, made durable, then renamed over the old one: the pointer is whole at every moment. */
   static void point(Path directory, String name) throws IOException {
-    Path next = directory.resolve(POINTER + ".new");
-    Files.writeString(next, name + "\n");
-    FileSync.sync(next);
-    Files.move(next, directory.resolve(POINTER), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    FileSync.sync(directory);
+    AtomicFile.at(directory.resolve(POINTER)).write(name + "\n");
   }
 
   private static void sync(Path state) throws IOException {

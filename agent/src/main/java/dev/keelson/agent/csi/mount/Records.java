@@ -8,14 +8,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.gotext.file.FileSync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 
 /**
@@ -45,7 +45,7 @@ record Records(Layout layout, String node) {
       var target = Permissions.makeParents(layout.target(publication));
       if (!Files.isSymbolicLink(record)) {
         Files.createSymbolicLink(Permissions.makeParents(record), target);
-        force(parent(record));
+        FileSync.sync(parent(record));
       }
     }
   }
@@ -62,19 +62,11 @@ record Records(Layout layout, String node) {
       return;
     }
     Files.write(Permissions.makeParents(draft(file)), bytes);
-    force(draft(file));
-    Files.move(draft(file), file, StandardCopyOption.ATOMIC_MOVE);
-    force(parent(file));
+    AtomicFile.commit(draft(file), file);
   }
 
   private static Path draft(Path file) {
     return file.resolveSibling("new_" + Layout.RECORD);
-  }
-
-  private static void force(Path path) throws IOException {
-    try (var channel = FileChannel.open(path)) {
-      channel.force(true);
-    }
   }
 
   void delete(Publication publication) throws IOException {

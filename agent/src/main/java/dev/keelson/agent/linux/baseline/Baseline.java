@@ -3,11 +3,10 @@ package dev.keelson.agent.linux.baseline;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,10 +74,6 @@ public final class Baseline {
   }
 
   public void write(Path data) throws IOException {
-    var draft = data.resolve(FILE + ".new");
-    // Synchronously, because it cannot be recorded again once the agent has changed the machine.
-    Files.write(draft, JSON.writeValueAsBytes(root), StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.SYNC);
-    Files.move(draft, data.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.at(data.resolve(FILE)).write(JSON.writeValueAsBytes(root));
   }
 }

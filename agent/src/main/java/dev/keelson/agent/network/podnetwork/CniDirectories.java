@@ -1,12 +1,12 @@
 package dev.keelson.agent.network.podnetwork;
 
 import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -150,15 +150,12 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
 
   private void replace(Path file, byte[] content) throws IOException {
     if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
-      // The runtime reads whatever ends in .conflist, half written or not.
-      var draft = file.resolveSibling(file.getFileName() + ".new");
-      Files.createDirectories(draft.toAbsolutePath().getParent());
-      Files.write(draft, new byte[0]);
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      var writer = AtomicFile.at(file);
       if (file.startsWith(own)) { // The configuration of another network may have credentials.
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
+        writer = writer.withMode("rw-------");
       }
-      Files.write(draft, content);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      writer.write(content);
     }
   }
 }

@@ -3,11 +3,11 @@ package dev.keelson.agent.node.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.Certificates;
-import dev.keelson.orchestrator.pki.WholeFile;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,7 @@ public final class KnownServers {
     present.forEach(stored.putArray("present")::add);
     departed.forEach(stored.putArray("departed")::add);
     try {
-      WholeFile.writeSecret(file, stored.toPrettyString());
+      AtomicFile.writeSecret(file, stored.toPrettyString());
     } catch (IOException failed) {
       LOG.warn("Failed to write {}; the next start will not know these servers: {}", file, failed.toString());
     }

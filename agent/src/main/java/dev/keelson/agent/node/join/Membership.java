@@ -1,12 +1,12 @@
 package dev.keelson.agent.node.join;
 
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Kubeconfig;
-import dev.keelson.orchestrator.pki.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,7 +139,7 @@ public final class Membership {
   private void keep(List<String> servers, List<X509Certificate> authorities, String user, Identity identity)
       throws IOException {
     for (int i = 0; i < servers.size(); i++) {
-      WholeFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
+      AtomicFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
           new Kubeconfig(servers.get(i), authorities, user, identity).yaml());
     }
     // The cluster had more servers earlier: without this, the one that responded would be used forever.

@@ -84,6 +84,7 @@ final class UnsentReports {
     }
   }
 
+  /** Does not sync, because the thread that manages all pods calls it. A power cut may lose the report. */
   private void write(ObjectKey key, Report report) throws IOException {
     var entry = JSON.createObjectNode().put("namespace", key.namespace()).put("name", key.name())
         .put("uid", report.uid()).put("remove", report.remove());

@@ -3,11 +3,11 @@ package dev.keelson.agent.runtime.archive;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -142,9 +142,7 @@ final class ArchiveImports {
 
   private void write(ObjectNode current) {
     try {
-      var draft = resultsFile.resolveSibling(resultsFile.getFileName() + ".new");
-      Files.writeString(draft, current.toPrettyString());
-      Files.move(draft, resultsFile, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.at(resultsFile).write(current.toPrettyString());
     } catch (IOException failed) {
       LOG.warn("Failed to write {}; the next start imports the archives again: {}", resultsFile, failed.toString());
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class ConfigDump {
 
   private static ObjectNode dump(String text, Path scratch) throws IOException, InterruptedException {
     var file = Files.createDirectories(scratch).resolve("check.toml");
-    WholeFile.writeSecret(file, text);
+    AtomicFile.writeSecret(file, text);
     try {
       return Toml.parse(Tools.HERE.run("containerd", "--config", file.toString(), "config", "dump")
           .replaceAll("(?m)^time=.*$", ""));

@@ -4,7 +4,7 @@ import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.systemd.Scopes;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.gotext.TextFile;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class Containerd implements AutoCloseable {
       stop(running.get());
       running = Optional.empty();
     }
-    WholeFile.writeSecret(configuration(config), toml); // it may contain passwords
+    AtomicFile.writeSecret(configuration(config), toml); // it may contain passwords
     // One that is launched here inherits the agent's score.
     running.ifPresent(found -> OomScore.protect(Path.of("/proc", Long.toString(found.pid())), "containerd"));
     var containerd = new Containerd(config, noProxy, new ProcessLog(log, LOG_BYTES_MAX),
@@ -130,7 +130,7 @@ public final class Containerd implements AutoCloseable {
   private static ProcessHandle launch(ContainerdConfig config, NoProxy noProxy, Path log) throws IOException {
     var command = List.of("containerd", "--config", configuration(config).toString());
     var checksums = StartInputs.HERE.checksums(config.ociRuntime());
-    WholeFile.writeSecret(startFile(config), configuration(config) + "\n" + String.join("\n", checksums) + "\n");
+    AtomicFile.writeSecret(startFile(config), configuration(config) + "\n" + String.join("\n", checksums) + "\n");
     Files.deleteIfExists(oldStartFile(config));
     try {
       var builder = new ProcessBuilder(Scopes.around("containerd", command))

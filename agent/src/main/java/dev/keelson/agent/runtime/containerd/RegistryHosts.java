@@ -4,7 +4,7 @@ import static dev.keelson.agent.runtime.containerd.ContainerdConfig.quoted;
 
 import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.gotext.TextFile;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
   void write(Path directory) throws IOException {
     var files = files();
     for (var file : files.entrySet()) {
-      WholeFile.writeSecret(Files.createDirectories(directory.resolve(file.getKey())).resolve(FILE), file.getValue());
+      AtomicFile.writeSecret(Files.createDirectories(directory.resolve(file.getKey())).resolve(FILE), file.getValue());
     }
     try (var entries = Files.list(directory)) {
       for (var old : entries.filter(entry -> !files.containsKey(entry.getFileName().toString())).toList()) {

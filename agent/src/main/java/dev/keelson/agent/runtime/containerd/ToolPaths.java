@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime.containerd;
 
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.TextFile;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -30,7 +30,7 @@ public record ToolPaths(Path root) {
   public void create(Path socket) {
     try {
       if (!Files.exists(crictl(), LinkOption.NOFOLLOW_LINKS) || isOurCrictl()) {
-        WholeFile.writeSecret(crictl(), MARK + "runtime-endpoint: unix://" + socket.toAbsolutePath() + "\n");
+        AtomicFile.writeSecret(crictl(), MARK + "runtime-endpoint: unix://" + socket.toAbsolutePath() + "\n");
       }
     } catch (IOException failed) {
       LOG.warn("Failed to write {}: {}", crictl(), Causes.of(failed));

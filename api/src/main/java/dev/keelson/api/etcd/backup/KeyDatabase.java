@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.backup;
 
 import dev.keelson.api.etcd.bolt.BoltWriter;
-import dev.keelson.store.disk.FileSync;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.store.disk.PrivateFiles;
 import dev.keelson.store.disk.StoreDirectory;
 import dev.keelson.store.model.KeyValue;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /** Writes an etcd database that has nothing but keys. They may be added in any order. One thread. */
@@ -36,12 +35,10 @@ public final class KeyDatabase implements AutoCloseable {
               sorted.giveTo((revision, sub, message) -> bucket.put(Backup.revisionKey(revision, sub), message)))
           .bucket("meta", _ -> {})
           .finish();
-      channel.force(true);
     }
     Path parent = file.toAbsolutePath().resolveSibling("");
     PrivateFiles.create(parent);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    FileSync.sync(parent);
+    AtomicFile.commit(draft, file);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.member;
 
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.raft.disk.AppliedMark;
-import dev.keelson.store.disk.FileSync;
 import dev.keelson.store.disk.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;

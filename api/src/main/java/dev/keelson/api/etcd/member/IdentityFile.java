@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd.member;
 
-import dev.keelson.store.disk.AtomicFile;
-import dev.keelson.store.disk.FileSync;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
@@ -22,10 +21,8 @@ final class IdentityFile {
   private static final String JOINED = "joined";
 
   private final Path path;
-  private final Path directory;
 
   IdentityFile(Path directory) {
-    this.directory = directory;
     this.path = directory.resolve("identity");
   }
 
@@ -92,7 +89,6 @@ final class IdentityFile {
   }
 
   private void replace(CharSequence text) throws IOException {
-    AtomicFile.write(path, text.toString().getBytes(StandardCharsets.UTF_8));
-    FileSync.sync(directory);
+    AtomicFile.at(path).withDraft(path.getFileName() + ".tmp").write(text.toString());
   }
 }

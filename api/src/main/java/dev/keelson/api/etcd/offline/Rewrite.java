@@ -2,7 +2,8 @@ package dev.keelson.api.etcd.offline;
 
 import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.bolt.BoltWriter;
-import dev.keelson.store.disk.FileSync;
+import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.store.model.Bytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -42,8 +42,7 @@ record Rewrite(Set<String> emptied, Map<String, Optional<Bytes>> meta) {
       Files.deleteIfExists(draft);
       copy(file, draft);
       keepOwnerAndMode(file, draft);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      FileSync.sync(file.toAbsolutePath().resolveSibling(""));
+      AtomicFile.commit(draft, file);
     }
   }
 

@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.Sha256;
-import dev.keelson.store.disk.FileSync;
+import dev.keelson.gotext.file.FileSync;
 import dev.keelson.store.disk.PrivateFiles;
 import dev.keelson.store.model.Bytes;
 import java.io.BufferedInputStream;

@@ -8,11 +8,11 @@ import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
@@ -38,7 +38,7 @@ final class SnapshotCommand {
       Files.deleteIfExists(part);
       Files.createFile(part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       fetch(session, part);
-      Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.commit(part, file);
     } catch (RpcException refused) {
       throw interrupted(part, ErrorText.of(refused.status()));
     } catch (IOException unwritable) {
@@ -57,7 +57,6 @@ final class SnapshotCommand {
       for (var piece = call.receive(timeout); piece != null; piece = call.receive(timeout)) {
         piece.getBlob().writeTo(file);
       }
-      file.getFD().sync();
     }
   }
 

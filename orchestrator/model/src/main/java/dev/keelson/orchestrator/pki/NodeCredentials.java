@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +95,7 @@ public final class NodeCredentials {
 
   /** Writes certificate and key to one file, so that they are replaced together. */
   public static void store(Identity identity, Path file) throws IOException {
-    WholeFile.writeSecret(file, Certificates.pem(identity.chain()) + Keys.pem(identity.key()));
+    AtomicFile.writeSecret(file, Certificates.pem(identity.chain()) + Keys.pem(identity.key()));
   }
 
   /** The certificates in a text, such as the answer to a request. */

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.pki;
 
 import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.file.AtomicFile;
 import dev.keelson.orchestrator.pki.ClusterKeys.FrontProxy;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -88,7 +89,7 @@ public final class PkiDirectory {
         Files.deleteIfExists(directory.resolve(SERVING + ".crt"));
       }
       if (!names.equals(former)) {
-        WholeFile.writePublic(file, names.stream().map(name -> name + "\n").collect(Collectors.joining()));
+        AtomicFile.writePublic(file, names.stream().map(name -> name + "\n").collect(Collectors.joining()));
       }
     }
   }
@@ -156,7 +157,8 @@ public final class PkiDirectory {
       if (there.isEmpty() || !there.get().isFor(server, keys.rootAuthorities(), user)
           || !isSound(there.get().identity(), signer.certificate())) {
         var identity = issuer.identity(signer, user);
-        WholeFile.writeSecret(file, new Kubeconfig(server, keys.rootAuthorities(), user.commonName(), identity).yaml());
+        AtomicFile.writeSecret(file,
+            new Kubeconfig(server, keys.rootAuthorities(), user.commonName(), identity).yaml());
       }
     }
   }
@@ -278,8 +280,8 @@ public final class PkiDirectory {
   /** The old certificate is deleted first, because a key without a certificate is ignored. */
   private Identity write(String name, Identity identity) throws IOException {
     Files.deleteIfExists(directory.resolve(name + ".crt"));
-    WholeFile.writeSecret(directory.resolve(name + ".key"), Keys.pem(identity.key()));
-    WholeFile.writePublic(directory.resolve(name + ".crt"), Certificates.pem(identity.chain()));
+    AtomicFile.writeSecret(directory.resolve(name + ".key"), Keys.pem(identity.key()));
+    AtomicFile.writePublic(directory.resolve(name + ".crt"), Certificates.pem(identity.chain()));
     return identity;
   }
 
@@ -292,10 +294,10 @@ public final class PkiDirectory {
     var publicFile = directory.resolve("sa.pub");
     if (!Files.exists(keyFile)) {
       Files.deleteIfExists(publicFile);
-      WholeFile.writeSecret(keyFile, Keys.pem(Keys.rsa(PkiLimits.TOKEN_KEY_BITS).getPrivate()));
+      AtomicFile.writeSecret(keyFile, Keys.pem(Keys.rsa(PkiLimits.TOKEN_KEY_BITS).getPrivate()));
     }
     if (!Files.exists(publicFile)) {
-      WholeFile.writePublic(publicFile, Keys.pem(Keys.readPublic(keyFile).getFirst()));
+      AtomicFile.writePublic(publicFile, Keys.pem(Keys.readPublic(keyFile).getFirst()));
     }
     return new TokenKeys(Keys.readPrivate(keyFile), Keys.readPublic(publicFile));
   }

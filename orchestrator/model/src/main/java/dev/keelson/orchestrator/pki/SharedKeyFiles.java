@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ public final class SharedKeyFiles {
    */
   public static void change(Path directory, Map<String, String> changes) throws IOException {
     try (var _ = lock(directory)) {
-      WholeFile.writeSecret(directory.resolve(JOURNAL), new ObjectMapper().writeValueAsString(changes));
+      AtomicFile.writeSecret(directory.resolve(JOURNAL), new ObjectMapper().writeValueAsString(changes));
       complete(directory);
     }
   }
@@ -136,9 +137,9 @@ public final class SharedKeyFiles {
       Files.deleteIfExists(file);
     } else if (!text.equals(TextFile.textIfExists(file))) {
       if (file.toString().endsWith(".crt") || file.toString().endsWith(".pub")) {
-        WholeFile.writePublic(file, text);
+        AtomicFile.writePublic(file, text);
       } else {
-        WholeFile.writeSecret(file, text);
+        AtomicFile.writeSecret(file, text);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.pki;
 
 import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public final class TruncatedKeys {
           if (!name.equals("sa.pub") || !hasOneTokenKey(directory)) {
             throw new IOException(file + " is empty or cut short: " + REMEDY);
           }
-          WholeFile.writePublic(file, Keys.pem(Keys.readPublic(directory.resolve("sa.key")).getFirst()));
+          AtomicFile.writePublic(file, Keys.pem(Keys.readPublic(directory.resolve("sa.key")).getFirst()));
         }
       }
     }

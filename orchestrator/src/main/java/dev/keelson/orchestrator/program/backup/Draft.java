@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program.backup;
 
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -85,10 +86,8 @@ final class Draft extends OutputStream {
 
   /** Renames it durably; replaces no file. */
   Path keepAs(String name) throws IOException {
-    var kept = Files.move(file, directory.resolve(name));
-    try (var names = FileChannel.open(directory)) {
-      names.force(true);
-    }
+    var kept = directory.resolve(name);
+    AtomicFile.commitNew(file, kept);
     return kept;
   }
 

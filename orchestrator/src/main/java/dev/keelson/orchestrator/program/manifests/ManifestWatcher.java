@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.manifests;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.gotext.Causes;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -84,7 +84,7 @@ public final class ManifestWatcher implements AutoCloseable {
       return;
     }
     if (!hasToken && !scan.files().isEmpty()) {
-      WholeFile.writeSecret(server.tokenFile(), token + "\n");
+      AtomicFile.writeSecret(server.tokenFile(), token + "\n");
       hasToken = true;
     }
     if (running.scanned(scan) && hasToken) {

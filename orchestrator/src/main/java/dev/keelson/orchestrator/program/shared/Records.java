@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.program.shared;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.gotext.TextFile;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +44,6 @@ public final class Records {
 
   /** Atomically, with mode 600. */
   public static void write(Path file, Object record) throws IOException {
-    WholeFile.writeSecret(file, new String(encode(record), StandardCharsets.UTF_8) + "\n");
+    AtomicFile.writeSecret(file, new String(encode(record), StandardCharsets.UTF_8) + "\n");
   }
 }

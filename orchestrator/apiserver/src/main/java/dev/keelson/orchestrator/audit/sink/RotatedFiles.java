@@ -1,13 +1,10 @@
 package dev.keelson.orchestrator.audit.sink;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.file.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -94,18 +91,12 @@ final class RotatedFiles implements AutoCloseable {
   }
 
   private void compress(String time) throws IOException {
-    var partial = log.resolveSibling("." + log.getFileName() + ".gz.partial");
-    Files.deleteIfExists(partial);
-    Files.createFile(partial, PosixFilePermissions.asFileAttribute(PRIVATE));
-    try (var file = FileChannel.open(partial, WRITE);
-        var gzip = new GZIPOutputStream(Channels.newOutputStream(file), 64 << 10)) {
-      Files.copy(file(time, ""), gzip);
-      gzip.finish();
-      file.force(false);
-      Files.move(partial, file(time, ".gz"), ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(partial);
-    }
+    var partial = "." + log.getFileName() + ".gz.partial";
+    AtomicFile.at(file(time, ".gz")).withDraft(partial).withMode("rw-------").write(out -> {
+      try (var gzip = new GZIPOutputStream(out, 64 << 10)) {
+        Files.copy(file(time, ""), gzip);
+      }
+    });
     Files.delete(file(time, ""));
   }
 

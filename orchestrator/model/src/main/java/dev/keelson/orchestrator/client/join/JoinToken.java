@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.client.join;
 
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.Typography;
-import dev.keelson.orchestrator.pki.WholeFile;
+import dev.keelson.orchestrator.pki.SharedSecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ public record JoinToken(String id, String secret, Optional<String> key) {
 
   /** Writes the token atomically, with mode 600. */
   public void write(Path file) throws IOException {
-    WholeFile.writeSharedSecret(file, text() + "\n");
+    SharedSecretFile.write(file, text() + "\n");
   }
 
   public boolean isForServers() {

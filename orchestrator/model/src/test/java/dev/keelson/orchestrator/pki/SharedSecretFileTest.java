@@ -10,12 +10,12 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class WholeFileTest {
+final class SharedSecretFileTest {
   @Test
   void writers_of_a_shared_file_take_turns(@TempDir Path directory) throws Exception {
     var file = directory.resolve("server-token");
     Callable<String> writer = () -> {
-      WholeFile.writeSharedSecret(file, "token");
+      SharedSecretFile.write(file, "token");
       return Files.readString(file);
     };
     try (var threads = Executors.newFixedThreadPool(3)) {

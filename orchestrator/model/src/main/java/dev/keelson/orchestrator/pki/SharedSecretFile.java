@@ -1,0 +1,17 @@
+package dev.keelson.orchestrator.pki;
+
+import dev.keelson.gotext.file.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A secret in a certificate directory, which several servers may share. */
+public final class SharedSecretFile {
+  private SharedSecretFile() {}
+
+  /** Takes the directory's lock. */
+  public static void write(Path file, String text) throws IOException {
+    try (var _ = DirectoryLock.take(file.toAbsolutePath().resolveSibling(""))) {
+      AtomicFile.writeSecret(file, text);
+    }
+  }
+}
