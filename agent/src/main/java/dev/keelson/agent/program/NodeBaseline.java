@@ -57,6 +57,19 @@ record NodeBaseline(Baseline stored) {
 
   /** Must run before the agent changes anything. What is recorded already is kept. */
   static void record(AgentSettings settings) throws IOException, InterruptedException {
+    try {
+      update(settings);
+    } catch (IOException failed) {
+      // The agent must start on a full disk, because it is what frees space. A damaged record is kept, because a new
+      // one would take the agent's own changes for the machine's original state.
+      LOG.warn("Failed to record the machine's state for \"keelson reset\": {}", Causes.of(failed));
+    }
+    Files.createDirectories(RUN);
+    Files.deleteIfExists(DATA_LINK);
+    Files.createSymbolicLink(DATA_LINK, settings.data());
+  }
+
+  private static void update(AgentSettings settings) throws IOException, InterruptedException {
     var baseline = read(settings.data());
     var stored = baseline.stored;
     if (!stored.has(Scope.DISK)) {
@@ -69,15 +82,7 @@ record NodeBaseline(Baseline stored) {
     }
     IpSyntax.parse(settings.cluster().dns()).ifPresent(address -> baseline.add(DNS, address.getHostAddress()));
     settings.runtime().ifPresent(socket -> baseline.add(RUNTIMES, socket.toString()));
-    try {
-      stored.write(settings.data());
-    } catch (IOException full) {
-      // The agent must start on a full disk, because it is what frees space.
-      LOG.warn("Failed to record the machine's state for \"keelson reset\": {}", Causes.of(full));
-    }
-    Files.createDirectories(RUN);
-    Files.deleteIfExists(DATA_LINK);
-    Files.createSymbolicLink(DATA_LINK, settings.data());
+    stored.write(settings.data());
   }
 
   private void add(String name, String value) {

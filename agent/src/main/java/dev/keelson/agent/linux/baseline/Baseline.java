@@ -33,22 +33,31 @@ public final class Baseline {
   }
 
   /**
-   * Reads the record of a data directory, without what is from an earlier boot. It is empty if the file is missing or
-   * damaged: neither an agent nor a reset may fail for that.
+   * Reads the record of a data directory, without what is from an earlier boot. It is empty if the file is missing:
+   * agents of earlier releases recorded nothing.
+   *
+   * @throws IOException if the file is damaged or unreadable
    */
-  public static Baseline read(Path data, String bootId) {
-    var root = JSON.createObjectNode();
-    try {
-      if (JSON.readTree(Files.readAllBytes(data.resolve(FILE))) instanceof ObjectNode stored) {
-        root = stored;
-      }
-    } catch (IOException absent) {
-      // Agents of earlier releases recorded nothing.
-    }
+  public static Baseline read(Path data, String bootId) throws IOException {
+    var file = data.resolve(FILE);
+    var root = Files.exists(file) ? parse(file) : JSON.createObjectNode();
     if (!root.path("bootId").asText().equals(bootId)) {
       root.put("bootId", bootId).remove(Scope.BOOT.name());
     }
     return new Baseline(root);
+  }
+
+  private static ObjectNode parse(Path file) throws IOException {
+    var bytes = Files.readAllBytes(file);
+    try {
+      if (JSON.readTree(bytes) instanceof ObjectNode stored) {
+        return stored;
+      }
+    } catch (IOException malformed) {
+      // Reported below.
+    }
+    throw new IOException(file + " is damaged: restore it, or delete it; without it, \"keelson reset\" cannot restore"
+        + " the kernel settings, rules and files that the machine had before");
   }
 
   public boolean has(Scope scope) {

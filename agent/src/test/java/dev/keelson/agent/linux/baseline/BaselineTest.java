@@ -2,6 +2,8 @@ package dev.keelson.agent.linux.baseline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.linux.baseline.Baseline.Scope;
 import java.io.IOException;
@@ -28,8 +30,11 @@ final class BaselineTest {
   }
 
   @Test
-  void a_damaged_file_counts_as_missing() throws IOException {
-    Files.writeString(data.resolve(Baseline.FILE), "{\"DISK\": {");
-    assertFalse(Baseline.read(data, "boot-1").has(Scope.DISK));
+  void a_damaged_file_is_an_error() throws IOException {
+    for (var content : List.of("{\"DISK\": {", "", "\0\0\0\0", "[]")) {
+      var file = Files.writeString(data.resolve(Baseline.FILE), content);
+      var refused = assertThrows(IOException.class, () -> Baseline.read(data, "boot-1"));
+      assertTrue(String.valueOf(refused.getMessage()).startsWith(file + " is damaged: restore it, or delete it"));
+    }
   }
 }
