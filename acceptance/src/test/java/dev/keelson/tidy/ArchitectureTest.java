@@ -299,6 +299,12 @@ final class ArchitectureTest {
           "oci.Scratch", "VisibleFiles", "UnsentReports")))
       .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class);
 
+  /** The other classes check files whose paths they know. */
+  @ArchTest
+  static final ArchRule one_class_searches_the_path = noClasses()
+      .that(not(named("SearchPath", "CniDirectories", "CniPlugins", "EtcdImage", "KubectlCommand", "machine.Observer")))
+      .should().callMethod(Files.class, "isExecutable", Path.class);
+
   private static ArchRule knowsOnlyTheModel(String home, String... libraries) {
     return noClasses().that().resideInAPackage(home).should().dependOnClassesThat(
         resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())).and(not(resideInAPackage(home)))

@@ -2,12 +2,11 @@ package dev.keelson.images.build;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.gotext.file.SearchPath;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +27,7 @@ public final class Machine {
   /** Prefers the system's own program, whose libraries are at the usual places, to others on the PATH. */
   public static Optional<Path> program(String name) {
     var path = "/usr/sbin:/usr/bin:/sbin:/bin:" + System.getenv().getOrDefault("PATH", "");
-    return Arrays.stream(path.split(":")).filter(directory -> directory.startsWith("/"))
-        .map(directory -> Path.of(directory, name))
-        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-        .findFirst();
+    return SearchPath.find(name, path);
   }
 
   /** The libraries that these files load, directly or not. A script or a static program has none. */

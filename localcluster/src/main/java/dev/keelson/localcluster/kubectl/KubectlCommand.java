@@ -3,6 +3,7 @@ package dev.keelson.localcluster.kubectl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.SearchPath;
 import dev.keelson.localcluster.machine.Exec;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -75,8 +76,7 @@ public final class KubectlCommand implements Callable<Integer> {
       throw new UserError(VARIABLE + "=" + named + " is not the path of a real kubectl: correct or unset it");
     }
     var places = !named.isEmpty() ? Stream.of(Path.of(named))
-        : Stream.of(environment.getOrDefault("PATH", "").split(":")).filter(directory -> !directory.isEmpty())
-            .map(directory -> Path.of(directory, "kubectl"));
+        : SearchPath.matches("kubectl", environment.getOrDefault("PATH", ""));
     return places.filter(KubectlCommand::isReal).map(Path::toAbsolutePath).findFirst();
   }
 

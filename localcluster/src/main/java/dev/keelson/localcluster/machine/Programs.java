@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.gotext.TextFile;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.file.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 
 /** Finds and runs the machine's programs. */
 public final class Programs {
@@ -60,10 +59,7 @@ public final class Programs {
   private Programs() {}
 
   public static Optional<Path> find(String name) {
-    var places = name.contains("/") ? Stream.of(Path.of(name))
-        : Stream.of(PATH.split(":")).map(directory -> Path.of(directory, name));
-    return places.filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file))
-        .findFirst();
+    return SearchPath.find(name, PATH);
   }
 
   static ProcessBuilder builder(List<String> command) {

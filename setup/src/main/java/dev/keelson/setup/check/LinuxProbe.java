@@ -4,6 +4,7 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.gotext.GoDialer;
 import dev.keelson.gotext.PortOwner;
+import dev.keelson.gotext.file.SearchPath;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,9 +44,7 @@ public class LinuxProbe implements Probe {
   }
 
   private static Optional<Path> find(String program) {
-    return Arrays.stream((UNIT_PATH + ":" + System.getenv().getOrDefault("PATH", "")).split(":", -1))
-        .map(directory -> Path.of(directory).resolve(program))
-        .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+    return SearchPath.find(program, UNIT_PATH + ":" + System.getenv().getOrDefault("PATH", ""));
   }
 
   @Override

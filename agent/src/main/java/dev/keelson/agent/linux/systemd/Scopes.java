@@ -2,6 +2,7 @@ package dev.keelson.agent.linux.systemd;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.gotext.file.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ public final class Scopes {
   }
 
   private static boolean isInstalled(String program) {
-    return Tools.find(program, System.getenv().getOrDefault("PATH", "")).isPresent();
+    return SearchPath.find(program, System.getenv().getOrDefault("PATH", "")).isPresent();
   }
 
   private static Optional<String> ownService() {

@@ -4,7 +4,6 @@ import dev.keelson.agent.linux.NetworkNamespace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,12 +39,6 @@ public final class Tools {
     this.prefix = prefix;
     this.timeout = timeout;
     this.namespace = namespace;
-  }
-
-  /** The file that a program's name stands for, with this value of {@code PATH}. */
-  public static Optional<Path> find(String program, String path) {
-    return Stream.of(path.split(":", -1)).map(directory -> Path.of(directory).resolve(program))
-        .filter(Files::isExecutable).findFirst();
   }
 
   /** In a network namespace that {@code ip netns} knows by this name. */

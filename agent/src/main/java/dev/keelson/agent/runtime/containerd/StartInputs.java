@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime.containerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.gotext.file.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ record StartInputs(Path root, Map<String, String> variables) {
     inherited.keySet().removeIf(name -> OF_ONE_START.contains(name) || name.startsWith("KEELSON_"));
     var path = variables.getOrDefault("PATH", "");
     // containerd asks the OCI runtime for its features once.
-    var programs = Stream.of("containerd", ociRuntime).flatMap(name -> Tools.find(name, path).stream()).toList();
+    var programs = Stream.of("containerd", ociRuntime).flatMap(name -> SearchPath.find(name, path).stream()).toList();
     return List.of(line("programs", versions(programs)), line("variables", inherited.toString()),
         line("CAs", versions(authorities())), line("limits", Files.readString(root.resolve("proc/self/limits"))));
   }
