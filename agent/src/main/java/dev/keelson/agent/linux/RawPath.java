@@ -1,7 +1,6 @@
 package dev.keelson.agent.linux;
 
 import java.io.ByteArrayOutputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -52,19 +51,6 @@ public final class RawPath {
       i += isEscape ? 3 : 1;
     }
     return of(bytes.toByteArray(), 0, bytes.size());
-  }
-
-  /** The absolute path with these bytes. */
-  Path toPath() {
-    var uri = new StringBuilder("file:///");
-    for (int i = 0; i < terminated.length - 1; i++) {
-      if (terminated[i] != '/') {
-        HexFormat.of().toHexDigits(uri.append('%'), terminated[i]);
-      } else if (uri.charAt(uri.length() - 1) != '/') {
-        uri.append('/');
-      }
-    }
-    return Path.of(URI.create(uri.toString()));
   }
 
   /** For the C library; must not be changed. */

@@ -1,11 +1,11 @@
 package dev.keelson.agent.plugin;
 
 import dev.keelson.agent.linux.Linux;
-import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.linux.baseline.Baseline;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.file.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

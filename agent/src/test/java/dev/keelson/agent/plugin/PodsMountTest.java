@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.baseline.Baseline;
+import dev.keelson.gotext.file.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

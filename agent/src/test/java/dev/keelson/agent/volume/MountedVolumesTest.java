@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.linux.Mount;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.Privilege;
@@ -16,6 +15,7 @@ import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
+import dev.keelson.gotext.file.Mount;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
 import java.nio.file.Files;

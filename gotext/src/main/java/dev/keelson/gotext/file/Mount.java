@@ -1,10 +1,12 @@
-package dev.keelson.agent.linux;
+package dev.keelson.gotext.file;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -82,6 +84,15 @@ public record Mount(Path root, Path target, String type, String options, boolean
     var bytes = ESCAPE.matcher(written)
         .replaceAll(escape -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))))
         .getBytes(StandardCharsets.ISO_8859_1);
-    return RawPath.of(bytes, 0, bytes.length).toPath();
+    // Only a URI carries arbitrary bytes into a Path.
+    var uri = new StringBuilder("file:///");
+    for (byte each : bytes) {
+      if (each != '/') {
+        HexFormat.of().toHexDigits(uri.append('%'), each);
+      } else if (uri.charAt(uri.length() - 1) != '/') {
+        uri.append('/');
+      }
+    }
+    return Path.of(URI.create(uri.toString()));
   }
 }
