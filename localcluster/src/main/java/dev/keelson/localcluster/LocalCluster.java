@@ -51,10 +51,6 @@ public record LocalCluster(Layout layout) {
         Processes.find(layout, layout.holder(i)))).toList();
   }
 
-  public OptionalLong hollowPid() {
-    return Processes.find(layout, Layout.HOLLOW);
-  }
-
   /** The administrator's, for the first member that runs. Only the account that started the cluster can read it. */
   public Path kubeconfig() {
     var nodes = nodes();
