@@ -39,8 +39,8 @@ need_programs() {
 # For tests that are skipped without root.
 need_as_root() { ((EUID != 0)) || need_packages "$@"; }
 
-# The kubectl of Google's SDK only asks the server for its version and then runs a kubectl.1.N beside it. That doubles
-# the cost of each of the tests' thousands of calls, so they get the kubectl that it would choose.
+# Some installations of kubectl are a dispatcher, which asks the server for its version and then runs a kubectl.1.N
+# beside it. That doubles the cost of each of the tests' thousands of calls, so they run one version directly.
 skip_kubectl_dispatcher() {
   local chosen
   chosen=$(readlink -f "$(command -v kubectl)").1.32 && [[ -x $chosen ]] || return 0
