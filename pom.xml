@@ -335,11 +335,6 @@
         <version>${prometheus.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-model</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>

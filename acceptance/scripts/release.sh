@@ -1,8 +1,9 @@
 #!/bin/bash
-# release.sh COMMIT PRODUCT DIRECTORY: puts the programs etcd and keelson of a released commit into DIRECTORY/bin.
+# release.sh COMMIT PRODUCT DIRECTORY JAR...: puts the programs etcd and keelson of a released commit into DIRECTORY/bin.
 #
 # Maven takes minutes for this, so javac compiles only what a member and a server use, against the libraries and
 # generated messages of the built PRODUCT. The jar is kept in the user's cache. JAVA_HOME names the JDK.
+# The JARs are libraries that the release needs and the product no longer has.
 set -euo pipefail
 
 commit=$1 product=$2 home=$3
@@ -25,7 +26,7 @@ mkdir -p "$home/lib" "$cache"
 git -C "$checkout" archive "$commit:dist/src/main" bin lib | tar -x -C "$home"
 chmod +x "$home"/bin/*
 cp -R "$product/lib/native" "$home/lib/"
-libraries=()
+libraries=("${@:4}")
 for library in "$product"/lib/*.jar; do
   case ${library##*/} in
     keelson-proto-* | keelson-cri-* | keelson-picocli-*) ;;

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The programs of a released commit, which {@code acceptance/scripts/release.sh} builds. */
 record Release(Path home) {
@@ -19,6 +21,7 @@ record Release(Path home) {
       var script = product.resolve("../../../acceptance/scripts/release.sh").normalize();
       var home = directory.resolve(commit);
       var command = new ProcessBuilder(script.toString(), commit, product.toString(), home.toString());
+      command.command().addAll(formerLibraries());
       command.environment().put("JAVA_HOME", System.getProperty("java.home"));
       var ran = Ran.of(command, BUILD_LIMIT, "the build of " + commit);
       assertEquals(0, ran.exit(), ran::toString);
@@ -26,6 +29,12 @@ record Release(Path home) {
     } catch (IOException missing) {
       throw new UncheckedIOException(missing);
     }
+  }
+
+  /** The jars that only earlier releases use. They are test dependencies of this module. */
+  private static List<String> formerLibraries() {
+    return Stream.of(System.getProperty("java.class.path", "").split(":", -1))
+        .filter(jar -> jar.contains("/prometheus-metrics-")).sorted().toList();
   }
 
   Path etcd() {

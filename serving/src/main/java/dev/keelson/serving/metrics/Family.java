@@ -1,19 +1,15 @@
 package dev.keelson.serving.metrics;
 
 import dev.keelson.meter.Histogram;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
  * One metric under its exact name.
  *
- * <p>The library's own registry is not used: it insists on {@code _total} for counters and forbids it for gauges, and
+ * <p>Prometheus' Java library is not used: it insists on {@code _total} for counters and forbids it for gauges, and
  * etcd has both the other way round.
  *
  * @param samples asked for at each reading, on any thread
@@ -46,18 +42,6 @@ public record Family(String name, Kind kind, String help, Supplier<List<Sample>>
         .toList());
   }
 
-  public static Family of(String name, String help, Counter counter) {
-    return new Family(name, Kind.COUNTER, help, () -> counter.collect().getDataPoints().stream()
-        .map(point -> Sample.of(map(point.getLabels()), point.getValue()))
-        .toList());
-  }
-
-  public static Family of(String name, String help, Gauge gauge) {
-    return new Family(name, Kind.GAUGE, help, () -> gauge.collect().getDataPoints().stream()
-        .map(point -> Sample.of(map(point.getLabels()), point.getValue()))
-        .toList());
-  }
-
   public static Family histogram(String name, String help, Supplier<Histogram> now) {
     return new Family(name, Kind.HISTOGRAM, help, () -> Sample.of(Map.of(), now.get()));
   }
@@ -74,13 +58,5 @@ public record Family(String name, Kind kind, String help, Supplier<List<Sample>>
     return new Family(name, Kind.HISTOGRAM, help, () -> now.get().entrySet().stream()
         .flatMap(entry -> Sample.of(entry.getKey(), entry.getValue()).stream())
         .toList());
-  }
-
-  private static Map<String, String> map(Labels labels) {
-    var map = new TreeMap<String, String>();
-    for (int i = 0; i < labels.size(); i++) {
-      map.put(labels.getName(i), labels.getValue(i));
-    }
-    return map;
   }
 }

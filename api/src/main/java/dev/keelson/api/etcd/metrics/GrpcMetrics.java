@@ -4,19 +4,22 @@ import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.metrics.Family;
+import dev.keelson.serving.metrics.Sample;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts calls like go-grpc-prometheus: every series of every known method exists from the start, with the value 0. */
@@ -25,16 +28,8 @@ public final class GrpcMetrics implements CallMetrics {
   private static final List<Double> HANDLING_BOUNDS_SECONDS =
       List.of(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0);
 
-  private final Counter started = counter("grpc_server_started");
-  private final Counter received = counter("grpc_server_msg_received");
-  private final Counter sent = counter("grpc_server_msg_sent");
-  private final Counter handled = Counter.builder()
-      .name("grpc_server_handled")
-      .labelNames("grpc_code", "grpc_method", "grpc_service", "grpc_type")
-      .withoutExemplars()
-      .build();
-  private final Counter receivedBytes = Counter.builder().name("received_bytes").withoutExemplars().build();
-  private final Counter sentBytes = Counter.builder().name("sent_bytes").withoutExemplars().build();
+  private final LongAdder receivedBytes = new LongAdder();
+  private final LongAdder sentBytes = new LongAdder();
   private final Map<String, Series> series = new ConcurrentHashMap<>();
   private final boolean handlingTimes;
 
@@ -61,84 +56,98 @@ public final class GrpcMetrics implements CallMetrics {
 
   private List<Family> counters() {
     return List.of(
-        Family.of("grpc_server_started_total", "Total number of RPCs started on the server.", started),
-        Family.of(
+        perMethod(
+            "grpc_server_started_total",
+            "Total number of RPCs started on the server.",
+            method -> method.sample(method.started)),
+        perMethod(
             "grpc_server_msg_received_total",
             "Total number of RPC stream messages received on the server.",
-            received),
-        Family.of("grpc_server_msg_sent_total", "Total number of gRPC stream messages sent by the server.", sent),
-        Family.of(
+            method -> method.sample(method.received)),
+        perMethod(
+            "grpc_server_msg_sent_total",
+            "Total number of gRPC stream messages sent by the server.",
+            method -> method.sample(method.sent)),
+        perMethod(
             "grpc_server_handled_total",
             "Total number of RPCs completed on the server, regardless of success or failure.",
-            handled),
-        Family.of(
+            Series::handledSamples),
+        Family.counter(
             "etcd_network_client_grpc_received_bytes_total",
             "The total number of bytes received from grpc clients.",
-            receivedBytes),
-        Family.of(
+            receivedBytes::doubleValue),
+        Family.counter(
             "etcd_network_client_grpc_sent_bytes_total",
             "The total number of bytes sent to grpc clients.",
-            sentBytes));
+            sentBytes::doubleValue));
   }
 
   @Override
   public void callStarted(MethodDescriptor<?, ?> method) {
-    series(method).started.inc();
+    series(method).started.increment();
   }
 
   @Override
   public void messageReceived(MethodDescriptor<?, ?> method, int bytes) {
-    series(method).received.inc();
-    receivedBytes.inc(bytes);
+    series(method).received.increment();
+    receivedBytes.add(bytes);
   }
 
   @Override
   public void messageSent(MethodDescriptor<?, ?> method, long bytes) {
-    series(method).sent.inc();
-    sentBytes.inc(bytes);
+    series(method).sent.increment();
+    sentBytes.add(bytes);
   }
 
   @Override
   public void callEnded(MethodDescriptor<?, ?> method, Status status, long nanos) {
     var counted = series(method);
-    Objects.requireNonNull(counted.handled.get(status.getCode())).inc();
+    Objects.requireNonNull(counted.handled.get(status.getCode())).increment();
     if (handlingTimes) {
       counted.handling.add(nanos);
     }
   }
 
   private Series series(MethodDescriptor<?, ?> method) {
-    return series.computeIfAbsent(method.getFullMethodName(), _ -> new Series(this, method));
+    return series.computeIfAbsent(method.getFullMethodName(), _ -> new Series(method));
   }
 
-  private static Counter counter(String name) {
-    return Counter.builder()
-        .name(name)
-        .labelNames("grpc_method", "grpc_service", "grpc_type")
-        .withoutExemplars()
-        .build();
+  private Family perMethod(String name, String help, Function<Series, Stream<Sample>> samples) {
+    return new Family(name, Family.Kind.COUNTER, help, () -> series.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
+        .flatMap(entry -> samples.apply(entry.getValue()))
+        .toList());
   }
 
   /** The counters of one method, found once. */
   private static final class Series {
-    private final CounterDataPoint started;
-    private final CounterDataPoint received;
-    private final CounterDataPoint sent;
-    private final Map<Status.Code, CounterDataPoint> handled = new EnumMap<>(Status.Code.class);
+    private final LongAdder started = new LongAdder();
+    private final LongAdder received = new LongAdder();
+    private final LongAdder sent = new LongAdder();
+    private final Map<Status.Code, LongAdder> handled = new EnumMap<>(Status.Code.class);
     private final Timings handling = new Timings(HANDLING_BOUNDS_SECONDS);
     private final Map<String, String> labels;
 
-    Series(GrpcMetrics all, MethodDescriptor<?, ?> method) {
+    Series(MethodDescriptor<?, ?> method) {
       var name = text(method.getBareMethodName());
       var service = text(method.getServiceName());
       var type = type(method.getType());
       labels = Map.of("grpc_method", name, "grpc_service", service, "grpc_type", type);
-      started = all.started.labelValues(name, service, type);
-      received = all.received.labelValues(name, service, type);
-      sent = all.sent.labelValues(name, service, type);
       for (var code : Status.Code.values()) {
-        handled.put(code, all.handled.labelValues(GoCode.name(code), name, service, type));
+        handled.put(code, new LongAdder());
       }
+    }
+
+    Stream<Sample> sample(LongAdder counter) {
+      return Stream.of(Sample.of(labels, counter.doubleValue()));
+    }
+
+    Stream<Sample> handledSamples() {
+      return handled.entrySet().stream().map(entry -> {
+        var withCode = new HashMap<>(labels);
+        withCode.put("grpc_code", GoCode.name(entry.getKey()));
+        return Sample.of(withCode, entry.getValue().doubleValue());
+      });
     }
 
     Map<String, String> labels() {

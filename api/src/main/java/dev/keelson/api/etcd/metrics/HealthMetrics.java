@@ -1,37 +1,37 @@
 package dev.keelson.api.etcd.metrics;
 
 import dev.keelson.serving.metrics.Family;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
+import dev.keelson.serving.metrics.MetricVector;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the results of the health pages. */
 public final class HealthMetrics {
-  private final Counter success = Counter.builder().name("health_success").withoutExemplars().build();
-  private final Counter failures = Counter.builder().name("health_failures").withoutExemplars().build();
-  private final Counter checks = Counter.builder()
-      .name("healthchecks")
-      .labelNames("name", "status", "type")
-      .withoutExemplars()
-      .build();
-  private final Gauge last = Gauge.builder().name("healthcheck").labelNames("name", "type").withoutExemplars().build();
+  private final LongAdder success = new LongAdder();
+  private final LongAdder failures = new LongAdder();
+  private final MetricVector checks = new MetricVector(Family.Kind.COUNTER, "etcd_server_healthchecks_total",
+      "The total number of each kind of healthcheck.", "name", "status", "type");
+  private final MetricVector last = new MetricVector(Family.Kind.GAUGE, "etcd_server_healthcheck",
+      "The result of each kind of healthcheck.", "name", "type");
 
   /** {@code /health} has answered. */
   public void health(boolean healthy) {
-    (healthy ? success : failures).inc();
+    (healthy ? success : failures).increment();
   }
 
   /** A check of {@code /livez} or {@code /readyz} has ended. */
   public void checked(String type, String name, boolean healthy) {
-    checks.labelValues(name, healthy ? "success" : "error", type).inc();
-    last.labelValues(name, type).set(healthy ? 1 : 0);
+    checks.increment(name, healthy ? "success" : "error", type);
+    last.set(healthy ? 1 : 0, name, type);
   }
 
   public List<Family> families() {
     return List.of(
-        Family.of("etcd_server_health_success", "The total number of successful health checks", success),
-        Family.of("etcd_server_health_failures", "The total number of failed health checks", failures),
-        Family.of("etcd_server_healthchecks_total", "The total number of each kind of healthcheck.", checks),
-        Family.of("etcd_server_healthcheck", "The result of each kind of healthcheck.", last));
+        Family.counter(
+            "etcd_server_health_success", "The total number of successful health checks", success::doubleValue),
+        Family.counter(
+            "etcd_server_health_failures", "The total number of failed health checks", failures::doubleValue),
+        checks.family(),
+        last.family());
   }
 }
