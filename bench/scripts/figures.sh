@@ -10,7 +10,7 @@ readonly settle_seconds=60 idle_seconds=30 single_pods=15 pods_per_half=50
 # since TIME: the seconds that have passed.
 since() { awk -v now="$EPOCHREALTIME" -v then="$1" 'BEGIN { printf "%.1f s", now - then }'; }
 
-figure() { printf '| %-56s | %-12s | %-8s |\n' "$1" "$2" "$3"; }
+figure() { printf '| %-56s | %-12s |\n' "$1" "$2"; }
 
 bench_nodes() {
   local why
@@ -21,8 +21,8 @@ bench_nodes() {
     KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
   trap 'machines down; cluster_down --wipe' EXIT
   say "this takes about ten minutes"
-  figure measurement result target
-  printf '|%s|%s|%s|\n' "$(printf '%58s' | tr ' ' -)" "$(printf '%14s' | tr ' ' -)" "$(printf '%10s' | tr ' ' -)"
+  figure measurement result
+  printf '|%s|%s|\n' "$(printf '%58s' | tr ' ' -)" "$(printf '%14s' | tr ' ' -)"
   first_page
   web_servers
   one_by_one
@@ -46,7 +46,7 @@ first_page() {
   kube create deployment web --image=nginx --replicas=3 >/dev/null
   kube expose deployment web --port=80 --type=NodePort >/dev/null
   until page_of 0; do sleep 0.1; done
-  figure "./dev up on a built tree, until a web page is served" "$(since "$began")" '30 s'
+  figure "./dev up on a built tree, until a web page is served" "$(since "$began")"
 }
 
 web_servers() {
@@ -55,7 +55,7 @@ web_servers() {
   began=$EPOCHREALTIME
   kube create deployment web --image=nginx --replicas=3 >/dev/null
   kube rollout status deployment web >/dev/null
-  figure "three web servers Ready, images present" "$(since "$began")" '3 s'
+  figure "three web servers Ready, images present" "$(since "$began")"
 }
 
 one_by_one() {
@@ -67,7 +67,7 @@ one_by_one() {
     since "$began"
     echo
   done | sort -n)
-  figure "one pod Ready, median of $single_pods, including two kubectl runs" "$(sed -n "$((single_pods / 2 + 1))p" <<<"$times")" '1 s'
+  figure "one pod Ready, median of $single_pods, including two kubectl runs" "$(sed -n "$((single_pods / 2 + 1))p" <<<"$times")"
   kube delete deployments,pods --all --grace-period=1 >/dev/null
 }
 
@@ -97,7 +97,7 @@ many_at_once() {
   local began=$EPOCHREALTIME name
   { half here In && half there NotIn; } | kube create --validate=false -f - >/dev/null
   for name in here there; do kube rollout status deployment $name --timeout=300s >/dev/null; done
-  figure "$((2 * pods_per_half)) pods Running, half of them on one node" "$(since "$began")" '40 s'
+  figure "$((2 * pods_per_half)) pods Running, half of them on one node" "$(since "$began")"
 }
 
 # The agent of the first node.
@@ -112,12 +112,12 @@ agent_with_pods() {
   local agent pods before
   agent=$(agent_pid)
   pods=$(kube get pods --all-namespaces --field-selector "spec.nodeName=${nodes[0]},status.phase=Running" -o name | wc -l)
-  figure "agent RSS right after starting $pods pods" "$(resident "$agent")" '150 MB'
+  figure "agent RSS right after starting $pods pods" "$(resident "$agent")"
   sleep "$idle_seconds"
   before=$(ticks "$agent")
   sleep "$idle_seconds"
-  figure "idle agent with these pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - before)))" '2 %'
-  figure "idle agent with these pods, RSS" "$(resident "$agent")" '150 MB'
+  figure "idle agent with these pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - before)))"
+  figure "idle agent with these pods, RSS" "$(resident "$agent")"
   kube delete deployment here there --cascade=foreground >/dev/null
 }
 
@@ -146,9 +146,9 @@ at_rest() {
   mapfile -t pids < <(all_pids)
   agent_before=$(ticks "$agent") before=$(ticks "${pids[@]}")
   sleep "$idle_seconds"
-  figure "idle agent without pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - agent_before)))" '2 %'
-  figure "idle cluster of three nodes, CPU (% of a core)" "$(share $(($(ticks "${pids[@]}") - before)))" '10 %'
+  figure "idle agent without pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - agent_before)))"
+  figure "idle cluster of three nodes, CPU (% of a core)" "$(share $(($(ticks "${pids[@]}") - before)))"
   megabytes=$(for pid in $(all_pids); do awk '/^Pss:/ { print $2 }' "/proc/$pid/smaps_rollup" 2>/dev/null || true; done |
     awk '{ all += $1 } END { print int(all / 1024) }')
-  figure "idle cluster of three nodes, PSS of all processes" "$megabytes MB" '1,200 MB'
+  figure "idle cluster of three nodes, PSS of all processes" "$megabytes MB"
 }

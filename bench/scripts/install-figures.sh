@@ -35,26 +35,26 @@ time_installation() {
   ticket=$(on 1 'keelson init' | sed -n 's/.*keelson join --as=server //p')
   on 1 '/mnt/kubectl create deployment web --image=nginx:1.27; /mnt/kubectl create service nodeport web --tcp=80 --node-port=30080
     timeout 300 sh -c "until curl -fs -m 1 10.0.0.1:30080; do sleep 0.1; done"' >/dev/null
-  figure "keelson init, until a web page is served, $1" "$(since "$began")" '15 s'
+  figure "keelson init, until a web page is served, $1" "$(since "$began")"
 
   boot_new 2
   began=$EPOCHREALTIME
   on 2 "keelson join --as=server $ticket" >/dev/null
-  figure "keelson join --as=server, $1" "$(since "$began")" '15 s'
+  figure "keelson join --as=server, $1" "$(since "$began")"
   machines cut 2
   machines cut 1
 
   boot_new 1
   began=$EPOCHREALTIME
   on 1 'keelson up --no-kubeconfig --registries=none' >/dev/null 2>&1
-  figure "keelson up with three nodes, $1" "$(since "$began")" '25 s'
+  figure "keelson up with three nodes, $1" "$(since "$began")"
   machines cut 1
 }
 
 installation() {
   need_packages /lib/systemd/systemd:systemd zstd:zstd
   install_template
-  figure "size of the .deb" "$(stat -c %s $site/share/*.deb | awk '{ printf "%.0f MB", $1 / 1e6 }')" '120 MB'
+  figure "size of the .deb" "$(stat -c %s $site/share/*.deb | awk '{ printf "%.0f MB", $1 / 1e6 }')"
   time_installation cold
   machines up 9
   on 9 /usr/lib/keelson/lib/train.sh >/dev/null 2>&1

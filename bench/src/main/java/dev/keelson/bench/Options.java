@@ -47,7 +47,7 @@ final class Options {
                      %s
 
       Commands:
-        api          Load the Kubernetes API and print the results next to their targets.
+        api          Load the Kubernetes API.
         growth       Measure time and memory with growing numbers of keys, watchers and objects, and with large
                      values (default: 1,000 MB).
         profile      Show where warmed-up members spend CPU time under the workload that --only names: a store

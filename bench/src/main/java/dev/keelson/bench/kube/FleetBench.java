@@ -65,7 +65,7 @@ public final class FleetBench {
       var began = time.nanos();
       try (var fleet = HollowNodes.start(program, nodes, cluster.kubeconfig(0), under, time);
           var transport = new HttpsTransport(Kubeconfig.read(cluster.kubeconfig(0)), "keelson")) {
-        add(Line.ofSeconds("%,d nodes registered".formatted(nodes), time.secondsSince(began), "-"));
+        add(Line.ofSeconds("%,d nodes registered".formatted(nodes), time.secondsSince(began)));
         measure(cluster, fleet, new RestClient(transport), observer);
       }
     }
@@ -84,12 +84,12 @@ public final class FleetBench {
       var began = time.nanos();
       scale(client, "scaled", SCALED_TO);
       census.await(SCALED_TO, ROLL_OUT_MAX);
-      add(Line.ofSeconds("scale 0 to " + SCALED_TO + ", all Running", time.secondsSince(began), "2 s"));
+      add(Line.ofSeconds("scale 0 to " + SCALED_TO + ", all Running", time.secondsSince(began)));
       scale(client, "scaled", 0);
       census.await(0, ROLL_OUT_MAX);
       rollOut(client, census);
       idle("idle with these pods", cluster, fleet);
-      add(Line.ofMegabytes("server RSS", cluster.target().usage().get().rssBytesMax(), "-"));
+      add(Line.ofMegabytes("server RSS", cluster.target().usage().get().rssBytesMax()));
       scaleAll(client, census, 0);
       observer.observe(cluster.members(), () -> rollOutAgain(cluster, fleet, client, census));
     }
@@ -102,8 +102,8 @@ public final class FleetBench {
     }
     census.await(pods / DEPLOYMENTS * DEPLOYMENTS, ROLL_OUT_MAX);
     add(Line.ofSeconds("%,d pods in %d Deployments, all Running".formatted(pods, DEPLOYMENTS),
-        time.secondsSince(began), "60 s for 10,000"));
-    add(Line.of("pods bound during the rollout", "%,.0f/s".formatted(census.boundPerSecond()), "-"));
+        time.secondsSince(began)));
+    add(Line.of("pods bound during the rollout", "%,.0f/s".formatted(census.boundPerSecond())));
   }
 
   /** The first time, the server's code was new to Java's compilers. */
@@ -113,15 +113,14 @@ public final class FleetBench {
     long agent = fleet.usage().cpuNanos();
     var began = time.nanos();
     int all = scaleAll(client, census, pods / DEPLOYMENTS);
-    add(Line.of("second rollout, pods reaching Running", "%,.0f/s".formatted(all / time.secondsSince(began)),
-        "520/s"));
+    add(Line.of("second rollout, pods reaching Running", "%,.0f/s".formatted(all / time.secondsSince(began))));
     add(perPod("server", cluster.target().usage().get().cpuNanos() - server, all));
     add(perPod("nodes", fleet.usage().cpuNanos() - agent, all));
     return all;
   }
 
   private static Line perPod(String who, long cpuNanos, int pods) {
-    return Line.of("CPU time per pod: " + who, "%.2f ms".formatted(cpuNanos / 1e6 / pods), "-");
+    return Line.of("CPU time per pod: " + who, "%.2f ms".formatted(cpuNanos / 1e6 / pods));
   }
 
   /** Returns how many pods run then. */
@@ -151,7 +150,7 @@ public final class FleetBench {
   }
 
   private static Line share(String title, long cpuNanos) {
-    return Line.of(title, "%.1f %% of a core".formatted(cpuNanos * 100.0 / IDLE.toNanos()), "25 % in total");
+    return Line.of(title, "%.1f %% of a core".formatted(cpuNanos * 100.0 / IDLE.toNanos()));
   }
 
   private void add(Line line) {

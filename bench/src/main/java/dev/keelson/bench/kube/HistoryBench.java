@@ -40,12 +40,12 @@ record HistoryBench(Choice choice, Time time, Consumer<String> progress) {
           time.pause(PAUSE);
           var outcome = side.loads().creates().run(side.cluster().target(), choice.window()).orFail(side.title());
           side.outcomes().add(outcome);
-          progress.accept(String.join("  ", Line.of(side.title(), outcome, "-").cells()));
+          progress.accept(String.join("  ", Line.of(side.title(), outcome).cells()));
         }
       }
-      sides.forEach(side -> report.accept(Line.of("creates " + side.title() + ", median", side.median(), "-")));
+      sides.forEach(side -> report.accept(Line.of("creates " + side.title() + ", median", side.median())));
       double cost = 1 - with.median().operationsPerSecond() / without.median().operationsPerSecond();
-      report.accept(Line.of("history: loss of the create rate", "%.1f %%".formatted(cost * 100), "10 %"));
+      report.accept(Line.of("history: loss of the create rate", "%.1f %%".formatted(cost * 100)));
     }
   }
 

@@ -77,27 +77,27 @@ public final class KubeBench {
   private void oneMember() throws IOException, InterruptedException {
     var began = time.nanos();
     try (var cluster = KubeCluster.start(choice.program(), 1, choice.under(), time)) {
-      add(Line.ofSeconds("first start to /readyz", time.secondsSince(began), "3 s"));
+      add(Line.ofSeconds("first start to /readyz", time.secondsSince(began)));
       var loads = ApiLoads.prepare(cluster);
       settle("one member", cluster, loads);
       if (wants(Part.IDLE)) {
         idle("idle, one member", cluster);
       }
       if (wants(Part.GETS)) {
-        measure("GET of one object, token and RBAC", cluster, loads.gets(Scripts.JSON), "8,000/s");
-        measure("the same in protobuf", cluster, loads.gets(Scripts.PROTOBUF), "1.5 times JSON");
+        measure("GET of one object, token and RBAC", cluster, loads.gets(Scripts.JSON));
+        measure("the same in protobuf", cluster, loads.gets(Scripts.PROTOBUF));
       }
       if (wants(Part.LIST)) {
         var title = "list of %,d ConfigMaps, one client".formatted(loads.fill(OBJECTS));
-        measure(title, cluster, loads.lists(Scripts.JSON), "p50 350 ms; 700 MB");
-        measure("the same in protobuf", cluster, loads.lists(Scripts.PROTOBUF), "1.5 times JSON");
+        measure(title, cluster, loads.lists(Scripts.JSON));
+        measure("the same in protobuf", cluster, loads.lists(Scripts.PROTOBUF));
       }
       if (wants(Part.CREATES)) {
-        measure("creates of 600 bytes, one member", cluster, loads.creates(), "4,000/s");
+        measure("creates of 600 bytes, one member", cluster, loads.creates());
       }
       if (wants(Part.WATCH)) {
         var watch = new PodWatch("watch", "", WATCHERS, BETWEEN_EVENTS, ApiLoads.connections(cluster));
-        measure("1,000 watchers, 100 events/s", cluster, watch, "p99 250 ms");
+        measure("1,000 watchers, 100 events/s", cluster, watch);
       }
     }
   }
@@ -105,10 +105,10 @@ public final class KubeBench {
   private void threeMembers() throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(choice.program(), 3, choice.under(), time)) {
       var loads = ApiLoads.prepare(cluster);
-      measure("creates of 600 bytes, three members, first 30 s", cluster, loads.creates(), "-");
+      measure("creates of 600 bytes, three members, first 30 s", cluster, loads.creates());
       if (choice.settled()) {
         settle("three members", cluster, loads);
-        measure("creates of 600 bytes, three members", cluster, loads.creates(), "3,600/s");
+        measure("creates of 600 bytes, three members", cluster, loads.creates());
       }
       idle("idle, one of three", cluster);
     }
@@ -123,12 +123,12 @@ public final class KubeBench {
       var began = time.nanos();
       loads.define();
       add(Line.ofSeconds(Definitions.COUNT + " CRDs of 200 KB, three members",
-          time.secondsSince(began), "-"));
-      measure("discovery", cluster, loads.discovery(), "p50 50 ms");
-      var last = measure("OpenAPI v3 of a group, 5 MB", cluster, loads.openApi(), "p50 50 ms");
-      add(Line.ofMegabytes("RSS growth of a member", last.rssBytesMax() - before, "300 MB"));
-      add(Line.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms", "-"));
-      add(Line.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders), "0"));
+          time.secondsSince(began)));
+      measure("discovery", cluster, loads.discovery());
+      var last = measure("OpenAPI v3 of a group, 5 MB", cluster, loads.openApi());
+      add(Line.ofMegabytes("RSS growth of a member", last.rssBytesMax() - before));
+      add(Line.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms"));
+      add(Line.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders)));
     }
   }
 
@@ -146,13 +146,12 @@ public final class KubeBench {
     time.pause(IDLE);
     var after = target.usage().get();
     var share = (after.cpuNanos() - before.cpuNanos()) * 100.0 / IDLE.toNanos() / target.endpoints().size();
-    add(Line.of(title, "%.1f %% of a core".formatted(share), "2 %"));
+    add(Line.of(title, "%.1f %% of a core".formatted(share)));
   }
 
-  private Outcome measure(String title, ApiServers servers, Workload workload, String bar)
-      throws InterruptedException {
+  private Outcome measure(String title, ApiServers servers, Workload workload) throws InterruptedException {
     var outcome = workload.run(servers.target(), choice.window());
-    add(Line.of(title, outcome, bar));
+    add(Line.of(title, outcome));
     return outcome;
   }
 

@@ -37,7 +37,7 @@ public final class ProxyBench {
     for (int i = 0; i < WARM_ROUNDS; i++) {
       Rules.all(half, Services.PLACE, Family.IPV4);
     }
-    row("build rules for half of them, ms (target 50)",
+    row("build rules for half of them, ms",
         median(ROUNDS, _ -> Rules.all(half, Services.PLACE, Family.IPV4)), 0);
 
     long empty = memory();
@@ -53,14 +53,14 @@ public final class ProxyBench {
       var chains = kernel.iptables();
       chains.apply(services.all());
       double part = median(ROUNDS, round -> chains.apply(services.change(one, round + 1)));
-      row("initial sync, nftables, ms (target 5000)", first, whole);
-      row("one endpoint changed, nftables, ms (target 50)", change, whole);
-      row("one endpoint changed, iptables, ms (target 500)", part, whole);
-      row("memory of services and rules, MB (target 100)", megabytes, 0);
+      row("initial sync, nftables, ms", first, whole);
+      row("one endpoint changed, nftables, ms", change, whole);
+      row("one endpoint changed, iptables, ms", part, whole);
+      row("memory of services and rules, MB", megabytes, 0);
     }
     var names = Names.run(services, count, Math.min(100_000, count * 1_000));
-    row("DNS, queries per CPU second (target 20000)", names.perSecondOfProcessor(), 0);
-    row("DNS, p99, ms (target 3)", names.p99Millis(), 0);
+    row("DNS, queries per CPU second", names.perSecondOfProcessor(), 0);
+    row("DNS, p99, ms", names.p99Millis(), 0);
   }
 
   private static void row(String title, double ours, double theirs) {
