@@ -112,16 +112,16 @@ agent_with_pods() {
   local agent pods before
   agent=$(agent_pid)
   pods=$(kube get pods --all-namespaces --field-selector "spec.nodeName=${nodes[0]},status.phase=Running" -o name | wc -l)
-  figure "agent RSS right after starting $pods pods" "$(resident "$agent")"
+  figure "agent PSS right after starting $pods pods" "$(resident "$agent")"
   sleep "$idle_seconds"
   before=$(ticks "$agent")
   sleep "$idle_seconds"
   figure "idle agent with these pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - before)))"
-  figure "idle agent with these pods, RSS" "$(resident "$agent")"
+  figure "idle agent with these pods, PSS" "$(resident "$agent")"
   kube delete deployment here there --cascade=foreground >/dev/null
 }
 
-resident() { awk '/^VmRSS/ { print int($2 / 1024) " MB" }' "/proc/$1/status"; }
+resident() { awk '/^Pss:/ { print int($2 / 1024) " MB" }' "/proc/$1/smaps_rollup"; }
 
 all_pids() {
   local name

@@ -70,6 +70,11 @@ final class Arguments {
     return value("--against").map(product -> Contestant.keelson("baseline", Path.of(product, "bin", "keelson")));
   }
 
+  /** etcd's load program. */
+  Path benchmark() {
+    return Path.of(value("--benchmark").orElse("benchmark"));
+  }
+
   /** Where data directories are made. */
   Path data() {
     return Path.of(value("--data").orElse(System.getProperty("java.io.tmpdir")));

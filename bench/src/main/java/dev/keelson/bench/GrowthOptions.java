@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -55,7 +54,7 @@ record GrowthOptions(List<Contestant> sides, Path under, Sizes sizes, Set<Part> 
         }
       }
       report.table("Growth: " + part.name().toLowerCase(Locale.ROOT), "One new member. Lower is better.",
-          sides.size() == 1 ? Step.table(all) : figures.table(Map.of()));
+          sides.size() == 1 ? Step.table(all) : figures.table());
     }
   }
 

@@ -1,30 +1,45 @@
 package dev.keelson.bench;
 
+import dev.keelson.bench.contest.ColdStores;
 import dev.keelson.bench.contest.Contest;
+import dev.keelson.bench.contest.EtcdctlStarts;
+import dev.keelson.bench.contest.IdleMembers;
+import dev.keelson.bench.contest.LeaderFailover;
 import dev.keelson.bench.contest.Plan;
 import dev.keelson.bench.contest.SingleMember;
+import dev.keelson.bench.contest.WarmStores;
 import dev.keelson.bench.kube.Rollouts;
+import dev.keelson.bench.kube.Takeover;
+import dev.keelson.bench.kube.UpstreamCreates;
 import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.SystemTime;
 import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.Peer;
+import dev.keelson.bench.report.Page;
 import dev.keelson.bench.report.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The command line of {@code ./dev bench}. */
 final class Options {
+  private static final List<String> DEFAULT_PARTS = List.of("cold", "warm", "single", "failover", "etcdctl", "pods");
+  private static final List<String> OTHER_PARTS = List.of("idle", "takeover", "apiserver");
+  private static final List<String> COLD = List.of("put-1", "put-100", "put-1000", "get");
+  private static final List<String> WARM = List.of("put-1", "put-100", "put-1000", "get", "range", "watch");
+
   static final String USAGE =
       """
       Usage: bench [--quick] [--only=NAME,...] [--tls=no|yes|both] [--against=COMMIT|PRODUCT] [OPTION ...]
+             bench --page [--quick]
 
              bench api [--quick] [--only=idle,creates,gets,list,watch,three,definitions,history,fairness]
              bench growth [--quick] [--only=keys,watchers,objects,large] [--against=COMMIT|PRODUCT] [--rounds=N]
@@ -33,17 +48,19 @@ final class Options {
              bench fleet [--nodes=N] [--pods=N]
              bench proxy [--services=N]
 
-      Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 45 minutes.
+      Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 25 minutes.
       Tables go to standard output as Markdown, and progress to standard error. --only selects among these parts:
-        cold         The first puts of three members that have been idle since their start.
-        idle         Memory, CPU and disk writes of idle members.
-        pods         One control plane: rollouts on hollow nodes, and memory, CPU and disk writes at rest.
-        failover     Time without writes after the leader is killed or frozen.
-        takeover     Time without controllers and scheduler after one of three servers is killed or frozen.
-        etcdctl      Time until the first request and the first output of a command.
+        cold         Memory and first requests of three members that have been idle since their start.
+        warm         Puts, gets, ranges, watches and memory of three warmed-up members.
         single       One member: its first start, and a million keys.
+        failover     Time without writes after the leader is killed or frozen.
+        etcdctl      Time until the first request and the first output of a command.
+        pods         One control plane: rollouts on hollow nodes, and memory, CPU and disk writes at rest.
+      These run only if --only names them:
+        idle         Memory, CPU and disk writes of idle members.
+        takeover     Time without controllers and scheduler after one of three servers is killed or frozen.
         apiserver    Creates through kube-apiserver on each store.
-        warm         All workloads on three warmed-up members. Single ones are selected by name:
+        WORKLOAD     One workload on warmed-up members:
                      %s
 
       Commands:
@@ -58,14 +75,17 @@ final class Options {
                      (default: 10,000 Services).
 
       Options:
-        --quick      Take about six minutes: one short round, small sizes, hardly any warm-up, no TLS, no takeover.
+        --page       Write docs/reference/performance.md, in about 20 minutes (defaults: --pods=1000 --rest=20).
+                     With --quick, or if a part fails, only bench/target/performance.md is written.
+        --quick      A smoke test of about three minutes: one short round, small sizes, hardly any warm-up.
         --against    Compare with another Keelson: a commit, which is built into the user's cache, or the directory
                      of a built product.
-        --tls        Whether clients and members connect with TLS (default: both).
-        --rounds     How often the sides take turns under load (default: 2, and half as often with TLS).
-        --seconds    Duration of each measurement under load (default: 4; 15 for profile).
+        --tls        Whether clients and members connect with TLS (default: no; both for etcdctl).
+        --rounds     How often the sides take turns (default: 3).
+        --scale      Number of requests in each measurement, in percent of the default.
+        --seconds    Duration of a profile (default: 15).
         --idle       Seconds for which cold members are idle before the first put (default: 25).
-        --warm-up    Longest warm-up in seconds (default: 240, and half of it with TLS).
+        --warm-up    Seconds of warm-up for both sides together; the last pass is completed (default: 150).
         --rest       Seconds of each measurement at rest, which begins after half that time (default: 40).
         --nodes, --pods
                      Number of hollow nodes, and of pods in each of three rollouts (default: 300 and 3,000).
@@ -73,6 +93,7 @@ final class Options {
         --etcd, --etcdctl
                      Paths of etcd (default: the newest of Debian unstable, conda-forge and this machine) and of
                      etcdctl (default: beside etcd).
+        --benchmark  Path of etcd's load program, tools/benchmark (default: built from Debian's sources).
         --kubernetes Directory of kube-apiserver, kube-controller-manager and kube-scheduler (default: conda-forge's).
         --data       Directory in which the members' data directories are created.
       """.formatted(String.join(", ", workloads()));
@@ -82,21 +103,66 @@ final class Options {
   static Suite parse(List<String> words, Report report) throws IOException, InterruptedException {
     var arguments = new Arguments(words);
     boolean quick = arguments.has("--quick");
-    var chosen = arguments.value("--only").map(Options::names).orElse(
-        Suite.PARTS.stream().filter(part -> !quick || !part.equals("takeover")).collect(Collectors.toSet()));
-    var tlsModes = tlsModes(arguments.value("--tls").orElse(quick ? "no" : "both"));
-    var plan = plan(arguments, quick);
+    boolean page = arguments.has("--page");
+    var only = arguments.value("--only");
+    var chosen = only.map(Options::names).orElse(Set.copyOf(DEFAULT_PARTS));
+    var tls = arguments.value("--tls");
+    var tlsModes = tlsModes(tls.orElse("no"));
+    var plan = plan(arguments, quick, page);
     int nodes = arguments.number("--nodes", quick ? 30 : 300);
-    int pods = arguments.number("--pods", quick ? 200 : 3_000);
+    int pods = arguments.number("--pods", quick ? 100 : page ? 1_000 : 3_000);
+    var batches = Workloads.all(arguments.benchmark());
     var kubernetes = arguments.value("--kubernetes").map(Path::of);
     var ours = arguments.ours();
     var baseline = arguments.baseline();
     var theirs = baseline.isPresent() ? baseline.get() : upstream(arguments, kubernetes);
     arguments.refuseOthers();
-    var contest = new Contest(ours, theirs, plan, new SystemTime(), report);
-    var apiserver = kubernetes.map(programs -> new Peer("Kubernetes", programs.resolve("kube-apiserver")));
-    return new Suite(contest, chosen, tlsModes, apiserver, new SingleMember(contest, quick ? 100_000 : 1_000_000),
-        new Rollouts(contest, nodes, pods));
+    if (page && (only.isPresent() || tls.isPresent() || baseline.isPresent())) {
+      throw new IllegalArgumentException("--page cannot be combined with --only, --tls or --against");
+    }
+    if (kubernetes.isEmpty() && (page || chosen.contains("apiserver"))) {
+      throw new IllegalArgumentException("--page and --only=apiserver need --kubernetes=DIRECTORY");
+    }
+    var contest = new Contest(ours, theirs, plan, new SystemTime(), report, new Page());
+    var others = new LinkedHashMap<String, Suite.Part>();
+    others.put("idle", new IdleMembers(contest, tlsModes)::run);
+    others.put("single", new SingleMember(contest, quick ? 50_000 : 1_000_000)::run);
+    others.put("failover", new LeaderFailover(contest)::run);
+    others.put("etcdctl", new EtcdctlStarts(contest, tlsModes(tls.orElse("both")))::run);
+    others.put("pods", new Rollouts(contest, nodes, pods)::run);
+    others.put("takeover", new Takeover(contest)::run);
+    kubernetes.ifPresent(programs -> others.put(
+        "apiserver", new UpstreamCreates(contest, new Peer("Kubernetes", programs.resolve("kube-apiserver")))::run));
+    others.keySet().retainAll(chosen);
+    var parts = loads(contest, chosen, batches, tlsModes);
+    parts.putAll(others);
+    return new Suite(contest, parts, page);
+  }
+
+  /** The chosen parts that run workloads on three members. */
+  private static Map<String, Suite.Part> loads(
+      Contest contest, Set<String> chosen, List<Batch> batches, List<Boolean> tlsModes) {
+    if (tlsModes.contains(true) && chosen.stream().anyMatch(name -> name.startsWith("v2-"))) {
+      throw new IllegalArgumentException("the v2 workloads need --tls=no");
+    }
+    var cold = batches.stream().filter(batch -> COLD.contains(batch.load().name())).toList();
+    var warm = batches.stream().filter(batch -> chosen.contains(batch.load().name())
+        || (chosen.contains("warm") && WARM.contains(batch.load().name()))).toList();
+    var parts = new LinkedHashMap<String, Suite.Part>();
+    for (boolean tls : tlsModes) {
+      var suffix = tls ? " with TLS" : "";
+      if (chosen.contains("cold")) {
+        parts.put("cold" + suffix, new ColdStores(contest, cold, tls)::run);
+      }
+      if (!warm.isEmpty()) {
+        parts.put("warm" + suffix, () -> {
+          try (var stores = new WarmStores(contest, tls)) {
+            stores.compare(warm);
+          }
+        });
+      }
+    }
+    return parts;
   }
 
   private static Contestant upstream(Arguments arguments, Optional<Path> kubernetes)
@@ -106,15 +172,15 @@ final class Options {
     return Contestant.upstream(etcd, etcdctl, kubernetes);
   }
 
-  private static Plan plan(Arguments arguments, boolean quick) {
-    var rest = Duration.ofSeconds(arguments.number("--rest", quick ? 4 : 40));
+  private static Plan plan(Arguments arguments, boolean quick, boolean page) {
+    var rest = Duration.ofSeconds(arguments.number("--rest", quick ? 2 : page ? 20 : 40));
     return new Plan(
-        arguments.number("--rounds", quick ? 1 : 2),
-        Duration.ofSeconds(arguments.number("--seconds", quick ? 1 : 4)),
+        arguments.number("--rounds", quick ? 1 : 3),
+        arguments.number("--scale", quick ? 10 : 100),
         Duration.ofSeconds(arguments.number("--idle", quick ? 2 : 25)),
-        Duration.ofSeconds(arguments.number("--warm-up", quick ? 8 : 240)),
+        Duration.ofSeconds(arguments.number("--warm-up", quick ? 1 : 150)),
         new Window(rest.dividedBy(2), rest),
-        quick ? 1 : 5,
+        quick,
         arguments.data());
   }
 
@@ -129,7 +195,7 @@ final class Options {
 
   private static Set<String> names(String list) {
     var names = Set.copyOf(List.of(list.split(",", -1)));
-    var known = Stream.concat(Suite.PARTS.stream(), workloads().stream()).toList();
+    var known = Stream.of(DEFAULT_PARTS, OTHER_PARTS, workloads()).flatMap(List::stream).toList();
     names.stream().filter(name -> !known.contains(name)).findFirst().ifPresent(unknown -> {
       throw new IllegalArgumentException(
           "--only: unknown name " + unknown + "; choose from " + String.join(", ", known));
@@ -138,6 +204,6 @@ final class Options {
   }
 
   private static List<String> workloads() {
-    return Workloads.all().stream().map(Workload::name).toList();
+    return Workloads.all(Path.of("benchmark")).stream().map(batch -> batch.load().name()).toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.bench;
 
 import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.SystemTime;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
@@ -15,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The command line of {@code ./dev bench profile}, understood once. */
-record ProfileOptions(Path program, Path under, String workload, Optional<Path> apiserver, Duration measured) {
+record ProfileOptions(
+    Path program, Path benchmark, Path under, String workload, Optional<Path> apiserver, Duration measured) {
   // The workloads that go through an API server: ours, and Kubernetes' own.
   private static final String CREATES = "creates";
   private static final String PODS = "pods";
@@ -31,8 +33,8 @@ record ProfileOptions(Path program, Path under, String workload, Optional<Path> 
     if (apiserver.isPresent() != workload.equals(UPSTREAM)) {
       throw new IllegalArgumentException("--only=upstream and --kube-apiserver=PROGRAM must be specified together");
     }
-    var options = new ProfileOptions(
-        program, arguments.data(), workload, apiserver, Duration.ofSeconds(arguments.number("--seconds", 15)));
+    var options = new ProfileOptions(program, arguments.benchmark(), arguments.data(), workload, apiserver,
+        Duration.ofSeconds(arguments.number("--seconds", 15)));
     arguments.refuseOthers();
     return options;
   }
@@ -49,7 +51,7 @@ record ProfileOptions(Path program, Path under, String workload, Optional<Path> 
     if (apiserver.isPresent()) {
       return bench.ofUpstream(new Peer("kube-apiserver", apiserver.get()));
     }
-    var all = Workloads.all();
+    var all = Workloads.all(benchmark).stream().map(Batch::load).toList();
     return bench.of(all.stream().filter(each -> each.name().equals(workload)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException("--only: unknown name " + workload + "; choose from "
             + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", "

@@ -3,16 +3,24 @@ package dev.keelson.bench.contest;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
+import dev.keelson.bench.peer.ProcReading;
 import dev.keelson.bench.report.Comparison;
-import dev.keelson.bench.report.Goal;
+import dev.keelson.bench.report.Page;
 import dev.keelson.bench.report.Report;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** What all parts of a comparison share. The sides take turns, so that changes of the machine's speed affect both. */
-public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, Report report) {
+public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, Report report, Page page) {
   static final int MEMBERS = 3;
+
+  private static final Duration QUIET_INTERVAL = Duration.ofMillis(500);
+  private static final Duration QUIET_MAX = Duration.ofSeconds(90);
+
+  /** Of one core: well above the heartbeats of six members, and well below one busy thread. */
+  private static final double QUIET_SHARE = 0.25;
 
   public List<Contestant> sides() {
     return List.of(ours, theirs);
@@ -31,9 +39,28 @@ public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, 
     return new Comparison(ours.serverName(), theirs.serverName(), report.progress());
   }
 
-  /** Targets apply to comparisons with etcd and Kubernetes, not with another Keelson. */
-  public void print(String heading, String method, Comparison figures, Map<String, Goal> goals) {
-    report.table(heading, method, figures.table(theirs.isKeelson() ? Map.of() : goals));
+  /** Prints a section, and then throws if one of its rows has failed. */
+  public void print(String heading, String method, Comparison figures) throws IOException {
+    report.table(heading, method, figures.table());
+    page.add(heading, method, figures);
+    if (!figures.failures().isEmpty()) {
+      throw new IOException("requests failed: " + String.join("; ", figures.failures()));
+    }
+  }
+
+  /** Waits until the members and this process have finished their background work: JIT compilation, compactions. */
+  void awaitQuiet(List<Cluster> clusters) throws IOException, InterruptedException {
+    var pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
+    clusters.forEach(cluster -> pids.addAll(cluster.pids()));
+    long began = time.nanos();
+    while (time.secondsSince(began) < QUIET_MAX.toSeconds()) {
+      long before = ProcReading.cpuNanosOf(pids);
+      time.pause(QUIET_INTERVAL);
+      if (ProcReading.cpuNanosOf(pids) - before < QUIET_SHARE * QUIET_INTERVAL.toNanos() || plan.quick()) {
+        return;
+      }
+    }
+    throw new IOException("the members were still busy after " + QUIET_MAX.toSeconds() + " s without requests");
   }
 
   public void progress(String line) {

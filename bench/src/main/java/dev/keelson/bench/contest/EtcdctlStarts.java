@@ -2,20 +2,19 @@ package dev.keelson.bench.contest;
 
 import dev.keelson.bench.peer.Programs;
 import dev.keelson.bench.report.Comparison;
-import dev.keelson.bench.report.Goal;
 import dev.keelson.bench.wire.SilentServer;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The time from the start of etcdctl to its first request and first output. Both programs use the same servers. */
 public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
-  private static final int RUNS_PER_REPEAT = 3;
+  private static final int RUNS_PER_ROUND = 2;
+  private static final Set<String> ON_THE_PAGE = Set.of("get", "lock", "watch");
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   /**
@@ -35,8 +34,7 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   public void run() throws IOException, InterruptedException {
     var requests = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });
     var outputs = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });
-    var goals = new HashMap<String, Goal>();
-    int runs = contest.plan().repeats() * RUNS_PER_REPEAT;
+    int runs = contest.plan().rounds() * RUNS_PER_ROUND;
     for (boolean tls : tlsModes) {
       try (var member = contest.start(contest.theirs(), 1, tls); var server = new SilentServer(member.target().tls())) {
         Programs.run(member.etcdctl(contest.theirs().etcdctl(), "put", "key", "value"));
@@ -44,23 +42,27 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
         for (var command : COMMANDS) {
           var title = "`%s`%s, ms".formatted(command.name(), Contest.suffix(tls));
           contest.progress("etcdctl " + command.name() + Contest.suffix(tls));
-          goals.put(title, Goal.ratioAtMost(2));
           for (int run = 0; run < 2 * runs; run++) {
             var side = contest.sides().get(run % 2);
             var words = command.line().replace("%d", Integer.toString(run)).split(" ", -1);
-            requests.add(side.name(), title,
+            requests.addDetail(side.name(), title,
                 millisToRequest(member.etcdctlAt(server.url(), side.etcdctl(), words), server));
-            outputs.add(side.name(), title, millisToOutput(member.etcdctl(side.etcdctl(), words), command.output()));
+            double millis = millisToOutput(member.etcdctl(side.etcdctl(), words), command.output());
+            if (ON_THE_PAGE.contains(command.name())) {
+              outputs.add(side.name(), title, millis);
+            } else {
+              outputs.addDetail(side.name(), title, millis);
+            }
           }
         }
       }
     }
     contest.print("etcdctl: first request",
         "From the start until a server in the benchmark has the first request. Median of %d runs.".formatted(runs),
-        requests, goals);
-    contest.print("etcdctl: first output",
+        requests);
+    contest.print("etcdctl",
         "From the start to the first line of output, against one member of %s. Median of %d runs."
-            .formatted(contest.theirs().name(), runs), outputs, Map.of());
+            .formatted(contest.theirs().name(), runs), outputs);
   }
 
   private double millisToRequest(List<String> command, SilentServer server) throws IOException, InterruptedException {

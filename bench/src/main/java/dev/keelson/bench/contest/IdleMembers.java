@@ -2,16 +2,12 @@ package dev.keelson.bench.contest;
 
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Rest;
-import dev.keelson.bench.report.Goal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** What a member of three uses when the cluster has never had a client. */
 public record IdleMembers(Contest contest, List<Boolean> tlsModes) {
-  private static final String MEMORY = "memory of an idle member, MB";
-
   public void run() throws IOException, InterruptedException {
     var plan = contest.plan();
     var figures = contest.ofStores();
@@ -20,7 +16,7 @@ public record IdleMembers(Contest contest, List<Boolean> tlsModes) {
         try (var cluster = contest.start(side, Contest.MEMBERS, tls)) {
           var rest = Rest.measure(cluster.pids(), plan.under(), plan.rest(), contest.time());
           var suffix = Contest.suffix(tls);
-          figures.add(side.name(), MEMORY + suffix, rest.megabytes() / Contest.MEMBERS);
+          rest.memory().dividedBy(Contest.MEMBERS).addTo(figures, side.name(), "idle member" + suffix);
           figures.add(side.name(), "CPU of an idle member, % of a core" + suffix, rest.cpuPercent() / Contest.MEMBERS);
           rest.diskMegabytesPerHour().ifPresent(written -> figures.add(
               side.name(), "disk writes of an idle member, MB per hour" + suffix, written / Contest.MEMBERS));
@@ -30,11 +26,11 @@ public record IdleMembers(Contest contest, List<Boolean> tlsModes) {
     var noise = Rest.measure(List.of(), plan.under(), new Window(Duration.ZERO, plan.rest().warmUp()), contest.time())
         .diskMegabytesPerHour();
     contest.print("Idle members", """
-        The mean of three members, from %d s after their start for %d s; memory is the RSS at the end.
+        The mean of three members, from %d s after their start for %d s; memory is read at the end.
         %s""".formatted(plan.rest().warmUp().toSeconds(), plan.rest().measured().toSeconds(), noise.isPresent()
         ? "Disk writes are the block device's. Without members it wrote %,.1f MB per hour."
             .formatted(noise.getAsDouble())
         : "Disk writes are unknown, because the data is not on a block device."),
-        figures, Map.of(MEMORY, Goal.atMost(80)));
+        figures);
   }
 }

@@ -8,17 +8,11 @@ import java.time.Duration;
  * How long and how often to measure.
  *
  * @param rounds how often the sides take turns
- * @param measured the duration of one measurement under load
+ * @param scale the number of requests in a measurement, in percent of the default
  * @param idle how long cold members are idle before their first request
- * @param warmUp the longest warm-up
+ * @param warmUp after which no further pass of the warm-up begins
  * @param rest how long processes are left alone before and while they are measured at rest
- * @param repeats of short measurements, such as starts and faults
+ * @param quick whether this is a smoke test, which does not wait for background work to end
  * @param under where data directories are made
  */
-public record Plan(
-    int rounds, Duration measured, Duration idle, Duration warmUp, Window rest, int repeats, Path under) {
-  /** The rows with TLS have no targets, and get half the time. */
-  int rounds(boolean tls) {
-    return tls ? Math.ceilDiv(rounds, 2) : rounds;
-  }
-}
+public record Plan(int rounds, int scale, Duration idle, Duration warmUp, Window rest, boolean quick, Path under) {}

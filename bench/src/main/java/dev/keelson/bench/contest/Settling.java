@@ -39,18 +39,13 @@ public final class Settling {
     this.progress = progress;
   }
 
+  /** Runs every workload at least once. */
   public void run(String peer, Target target) throws InterruptedException {
-    run(peer, target, LONGEST);
-  }
-
-  /** Runs every workload at least once, and begins no further pass after {@code longest}. */
-  public void run(String peer, Target target, Duration longest) throws InterruptedException {
     var began = time.nanos();
-    var pass = Collections.min(List.of(PASS, longest));
-    var busiest = pass(target, pass);
-    long leastNanos = target.usage().get().compilerNanos() > 0 ? longest.toNanos() / 2 : 0;
-    while (time.nanos() - began < (busiest.compilersShare() > IDLE ? longest.toNanos() : leastNanos)) {
-      busiest = pass(target, pass);
+    var busiest = pass(target);
+    long leastNanos = target.usage().get().compilerNanos() > 0 ? LONGEST.toNanos() / 2 : 0;
+    while (time.nanos() - began < (busiest.compilersShare() > IDLE ? LONGEST.toNanos() : leastNanos)) {
+      busiest = pass(target);
       progress.accept("%-18s warming up for %3d s: %,.0f/s, cpu %.1f us/op, %.0f %% of it in JIT compilers"
           .formatted(peer,
           Duration.ofNanos(time.nanos() - began).toSeconds(), busiest.operationsPerSecond(),
@@ -59,8 +54,8 @@ public final class Settling {
   }
 
   /** Runs every workload; gives what was measured where the compilers took most. */
-  private Outcome pass(Target target, Duration pass) throws InterruptedException {
-    var each = pass.dividedBy(workloads.size());
+  private Outcome pass(Target target) throws InterruptedException {
+    var each = PASS.dividedBy(workloads.size());
     var window = new Window(Duration.ZERO, each.compareTo(LEAST) < 0 ? LEAST : each);
     var outcomes = new ArrayList<Outcome>();
     for (var workload : workloads) {

@@ -1,32 +1,25 @@
 package dev.keelson.bench.contest;
 
 import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Target;
-import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
-import dev.keelson.bench.report.Goal;
+import dev.keelson.bench.peer.Memory;
+import dev.keelson.bench.peer.Programs;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Three members of each side that stay up for several measurements, because a warm-up takes minutes. */
 public final class WarmStores implements AutoCloseable {
-  private static final Map<String, Goal> GOALS = Map.of("warm, put, 1 client", Goal.ratioAtLeast(1.1),
-      "warm, put, 100 clients", Goal.ratioAtLeast(2), "warm, put, 1,000 clients", Goal.ratioAtLeast(2.5));
+  private static final Pattern REVISION = Pattern.compile("\"revision\":(\\d+)");
 
-  /** Nothing compacts the revisions of minutes of puts. */
+  /** Nothing compacts the revisions during the warm-up. */
   private static final String QUOTA = "--quota-backend-bytes=" + (8L << 30);
-
-  private static final Duration QUIET_INTERVAL = Duration.ofMillis(250);
-  private static final Duration QUIET_MAX = Duration.ofSeconds(4);
-
-  /** Of one core. */
-  private static final double QUIET_SHARE = 0.25;
 
   private final Contest contest;
   private final boolean tls;
@@ -49,46 +42,76 @@ public final class WarmStores implements AutoCloseable {
     return cluster;
   }
 
-  /** Warms both sides up with the workloads, and then measures each workload on both in turn. */
-  public void measure(List<Workload> workloads) throws IOException, InterruptedException {
+  /** Warms both sides up with the batches, and then measures each batch on both in turn. */
+  public void compare(List<Batch> batches) throws IOException, InterruptedException {
     var plan = contest.plan();
-    var warmUp = plan.warmUp().dividedBy(tls ? 2 : 1);
-    // Keelson last: after a pause it would have given its memory back.
-    for (var side : contest.sides().reversed()) {
-      contest.progress("filling and warming up " + side.name());
-      Workloads.fill(side.name(), of(side).target());
-      new Settling(workloads, contest.time(), contest::progress).run(side.name(), of(side).target(), warmUp);
-    }
-    var results = new LoadResults(contest);
-    var titles = workloads.stream().map(workload -> "warm, " + workload.title() + Contest.suffix(tls)).toList();
-    for (int round = 0; round < plan.rounds(tls); round++) {
-      for (int i = 0; i < workloads.size(); i++) {
+    int passes = warmUp(batches);
+    var figures = contest.ofStores();
+    for (int round = 0; round < plan.rounds(); round++) {
+      contest.progress("round %d of %d".formatted(round + 1, plan.rounds()));
+      for (var side : contest.sides(round)) {
+        figures.addDetail(side.name(), "revision before the round", Double.parseDouble(compact(of(side))));
+      }
+      var peaks = new HashMap<String, Memory>();
+      for (var batch : batches) {
         for (var side : contest.sides(round)) {
-          results.add(side, round, titles.get(i), measure(workloads.get(i), of(side).target()));
+          figures.addLoad(side.name(), batch.load().title(), measure(batch, of(side).target()));
+          peaks.merge(side.name(), Memory.of(of(side).pids()), Memory::max);
         }
       }
+      peaks.forEach((side, peak) -> peak.dividedBy(Contest.MEMBERS).addTo(figures, side, "under load"));
     }
-    results.print("Warmed-up members" + Contest.suffix(tls), """
-        Three members, under load for %d to %d s until their JIT compilers are idle, then %d s for each row. Rounds: %d.
-        """.formatted(warmUp.toSeconds() / 2, warmUp.toSeconds(), plan.measured().toSeconds(), plan.rounds(tls)),
-        GOALS);
+    contest.print("Three warmed-up members" + Contest.suffix(tls), """
+        Operations per second, after %d passes of all workloads. The history is compacted before each round. Memory is
+        that of one member, and the highest at the end of any workload.""".formatted(passes), figures);
   }
 
-  /** First lets both sides finish their background work, such as compactions. */
-  public Outcome measure(Workload workload, Target target) throws InterruptedException {
-    for (long left = QUIET_MAX.dividedBy(QUIET_INTERVAL); left > 0; left--) {
-      long before = cpuNanos();
-      contest.time().pause(QUIET_INTERVAL);
-      if (cpuNanos() - before < QUIET_SHARE * QUIET_INTERVAL.toNanos()) {
-        break;
+  /** Returns the number of passes, which is the same for both sides. */
+  private int warmUp(List<Batch> batches) throws IOException, InterruptedException {
+    for (var side : contest.sides()) {
+      Workloads.fill(side.name(), of(side).target());
+    }
+    awaitQuiet();
+    long began = contest.time().nanos();
+    int passes = 0;
+    do {
+      passes++;
+      for (var batch : batches) {
+        for (var side : contest.sides()) {
+          var outcome = batch.send(of(side).target(), contest.plan().scale());
+          // The compaction before the first round evens out what a failed put leaves different.
+          var result = outcome.errors() > 0
+              ? "FAILED: " + outcome.error()
+              : "%,.0f/s, %.0f %% of the CPU time in JIT compilers"
+                  .formatted(outcome.operationsPerSecond(), outcome.compilersShare() * 100);
+          contest.progress("%-18s warm-up %d, %s: %s".formatted(side.name(), passes, batch.load().title(), result));
+        }
       }
-    }
-    var measured = contest.plan().measured();
-    return workload.run(target, new Window(measured.dividedBy(4), measured));
+    } while (contest.time().secondsSince(began) < contest.plan().warmUp().toSeconds());
+    return passes;
   }
 
-  private long cpuNanos() {
-    return clusters.values().stream().mapToLong(cluster -> cluster.usage().cpuNanos()).sum();
+  /** Discards the history, so that all rounds begin with the same data. Returns the current revision. */
+  private String compact(Cluster cluster) throws IOException, InterruptedException {
+    var etcdctl = contest.theirs().etcdctl();
+    // A put, because a revision cannot be compacted twice.
+    var response = Programs.run(cluster.etcdctl(etcdctl, "--command-timeout=1m", "put", "-w", "json", "round", "next"));
+    var revision = REVISION.matcher(response);
+    if (!revision.find()) {
+      throw new IOException("etcdctl put printed no revision: " + response);
+    }
+    Programs.run(cluster.etcdctl(etcdctl, "--command-timeout=2m", "compaction", "--physical", revision.group(1)));
+    return revision.group(1);
+  }
+
+  /** First lets both sides finish their background work. */
+  public Outcome measure(Batch batch, Target target) throws IOException, InterruptedException {
+    awaitQuiet();
+    return batch.send(target, contest.plan().scale());
+  }
+
+  private void awaitQuiet() throws IOException, InterruptedException {
+    contest.awaitQuiet(List.copyOf(clusters.values()));
   }
 
   @Override

@@ -10,9 +10,7 @@ import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.peer.Programs;
-import dev.keelson.bench.wire.Keys;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +89,7 @@ public final class GrowthBench {
     try (var cluster = Cluster.start(store, 1, under, time)) {
       for (int watchers : sizes.watchers()) {
         var outcome = Workloads.watch(watchers).run(cluster.target(), WINDOW).orFail("watching");
-        add("watchers: one event each", watchers, watchers / outcome.operationsPerSecond(), outcome.rssBytesMax());
+        add("watchers: one event each", watchers, watchers / outcome.operationsPerSecond(), outcome.pssBytesMax());
       }
     }
   }
@@ -106,7 +104,7 @@ public final class GrowthBench {
         seconds += time.secondsSince(began);
         add("ConfigMaps: create", objects, seconds, cluster.target());
         var lists = loads.lists().run(cluster.target(), WINDOW).orFail("listing");
-        add("ConfigMaps: list", objects, lists.p50Micros() / 1e6, lists.rssBytesMax());
+        add("ConfigMaps: list", objects, lists.p50Micros() / 1e6, lists.pssBytesMax());
       }
     }
   }
@@ -124,12 +122,8 @@ public final class GrowthBench {
       etcdctl(cluster, "compact", values, "compaction", "--physical", Integer.toString(values + values / 10));
       etcdctl(cluster, "save a snapshot", values, "snapshot", "save", cluster.home().resolve("snapshot").toString());
       int deleted = Math.min(values, DELETED_VALUES);
-      etcdctl(cluster, "delete at once", deleted, "del", key(0), key(deleted));
+      etcdctl(cluster, "delete at once", deleted, "del", Workloads.key(0), Workloads.key(deleted));
     }
-  }
-
-  private static String key(int number) {
-    return new String(Keys.key(Workloads.SPACE, number), StandardCharsets.US_ASCII);
   }
 
   private void etcdctl(Cluster cluster, String work, int count, String... words)
@@ -141,11 +135,11 @@ public final class GrowthBench {
   }
 
   private void add(String work, int count, double seconds, Target target) {
-    add(work, count, seconds, target.usage().get().rssBytesMax());
+    add(work, count, seconds, target.usage().get().pssBytesMax());
   }
 
-  private void add(String work, int count, double seconds, long rssBytes) {
-    steps.add(new Step(work, count, seconds, rssBytes));
+  private void add(String work, int count, double seconds, long pssBytes) {
+    steps.add(new Step(work, count, seconds, pssBytes));
     progress.accept(side.name() + "  " + String.join("  ", steps.getLast().cells()));
   }
 }

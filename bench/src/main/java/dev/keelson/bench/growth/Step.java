@@ -5,20 +5,20 @@ import dev.keelson.bench.report.Table;
 import java.util.List;
 
 /** The time for one piece of work on {@code count} things, and the member's memory afterwards. */
-public record Step(String work, int count, double seconds, long rssBytes) {
+public record Step(String work, int count, double seconds, long pssBytes) {
   public static Table table(List<Step> steps) {
-    return new Table(List.of("work", "count", "seconds", "us each", "RSS MB"),
+    return new Table(List.of("work", "count", "seconds", "us each", "PSS MB"),
         steps.stream().map(Step::cells).toList());
   }
 
   public void addTo(Comparison figures, String side) {
     var title = "%s, %,d".formatted(work, count);
     figures.add(side, title + ", ms", seconds * 1e3);
-    figures.add(side, title + ", RSS MB", rssBytes / 1e6);
+    figures.add(side, title + ", PSS MB", pssBytes / 1e6);
   }
 
   List<String> cells() {
     return List.of(work, "%,d".formatted(count), "%.4g".formatted(seconds), "%.2f".formatted(seconds * 1e6 / count),
-        "%.0f".formatted(rssBytes / 1e6));
+        "%.0f".formatted(pssBytes / 1e6));
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.bench.kube;
 
 import dev.keelson.bench.load.HttpLoad;
 import dev.keelson.bench.load.HttpScript;
+import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.wire.HttpConnections;
@@ -35,12 +36,12 @@ public final class ApiLoads {
     return new ApiLoads(servers);
   }
 
-  public Workload creates() {
+  public CountedLoad creates() {
     return of("creates", servers, CONNECTIONS, _ -> Scripts.creates(kept));
   }
 
   /** Leaves hardly anything, however long it runs. */
-  public Workload createsAndDeletes() {
+  public CountedLoad createsAndDeletes() {
     return of("creates and deletes", servers, CONNECTIONS, _ -> Scripts.createsAndDeletes(passing));
   }
 

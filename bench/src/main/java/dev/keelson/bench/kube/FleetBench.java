@@ -89,7 +89,7 @@ public final class FleetBench {
       census.await(0, ROLL_OUT_MAX);
       rollOut(client, census);
       idle("idle with these pods", cluster, fleet);
-      add(Line.ofMegabytes("server RSS", cluster.target().usage().get().rssBytesMax()));
+      add(Line.ofMegabytes("server PSS", cluster.target().usage().get().pssBytesMax()));
       scaleAll(client, census, 0);
       observer.observe(cluster.members(), () -> rollOutAgain(cluster, fleet, client, census));
     }

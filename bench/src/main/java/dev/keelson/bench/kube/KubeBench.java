@@ -119,14 +119,14 @@ public final class KubeBench {
       var loads = ApiLoads.prepare(cluster);
       var pauses = Pauses.record(cluster.members());
       long leaders = cluster.members().leadersSeen();
-      long before = cluster.target().usage().get().rssBytesMax();
+      long before = cluster.target().usage().get().pssBytesMax();
       var began = time.nanos();
       loads.define();
       add(Line.ofSeconds(Definitions.COUNT + " CRDs of 200 KB, three members",
           time.secondsSince(began)));
       measure("discovery", cluster, loads.discovery());
       var last = measure("OpenAPI v3 of a group, 5 MB", cluster, loads.openApi());
-      add(Line.ofMegabytes("RSS growth of a member", last.rssBytesMax() - before));
+      add(Line.ofMegabytes("PSS growth of a member", last.pssBytesMax() - before));
       add(Line.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms"));
       add(Line.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders)));
     }

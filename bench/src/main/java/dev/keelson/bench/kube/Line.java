@@ -4,9 +4,9 @@ import dev.keelson.bench.measure.Outcome;
 import java.util.List;
 
 /** One line of the report. */
-record Line(String work, String figure, String p50, String p99, String cpu, String rss) {
+record Line(String work, String figure, String p50, String p99, String cpu, String pss) {
   private static final String NONE = "-";
-  static final List<String> HEAD = List.of("workload", "result", "p50 ms", "p99 ms", "cpu us/op", "RSS MB");
+  static final List<String> HEAD = List.of("workload", "result", "p50 ms", "p99 ms", "cpu us/op", "PSS MB");
 
   static Line of(String work, Outcome outcome) {
     var figure = outcome.errors() > 0
@@ -14,7 +14,7 @@ record Line(String work, String figure, String p50, String p99, String cpu, Stri
         : "%,.0f/s".formatted(outcome.operationsPerSecond());
     return new Line(work, figure, "%.2f".formatted(outcome.p50Micros() / 1e3),
         "%.2f".formatted(outcome.p99Micros() / 1e3), "%.1f".formatted(outcome.cpuMicrosPerOperation()),
-        "%.0f".formatted(outcome.rssBytesMax() / 1e6));
+        "%.0f".formatted(outcome.pssBytesMax() / 1e6));
   }
 
   static Line of(String work, String figure) {
@@ -30,6 +30,6 @@ record Line(String work, String figure, String p50, String p99, String cpu, Stri
   }
 
   List<String> cells() {
-    return List.of(work, figure, p50, p99, cpu, rss);
+    return List.of(work, figure, p50, p99, cpu, pss);
   }
 }

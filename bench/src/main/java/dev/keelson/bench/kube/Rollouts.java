@@ -3,10 +3,10 @@ package dev.keelson.bench.kube;
 import dev.keelson.bench.contest.Contest;
 import dev.keelson.bench.peer.ControlPlane;
 import dev.keelson.bench.peer.HollowNodes;
+import dev.keelson.bench.peer.Memory;
 import dev.keelson.bench.peer.ProcReading;
 import dev.keelson.bench.peer.Rest;
 import dev.keelson.bench.report.Comparison;
-import dev.keelson.bench.report.Goal;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
@@ -15,7 +15,6 @@ import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.informer.Informer;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -31,10 +30,7 @@ public record Rollouts(Contest contest, int nodes, int pods) {
   private static final String RATE = "pods per second";
   private static final String CPU = "CPU for a pod, ms";
   private static final String EMPTY = "empty";
-  private static final String FULL = "with those pods";
-
-  private static final Map<String, Goal> GOALS = Map.of(RATE, Goal.ratioAtLeast(5), CPU, Goal.ratioAtMost(0.15),
-      memory(EMPTY), Goal.atMost(200), memory(FULL), Goal.atMost(450), cpuAtRest(FULL), Goal.ratioAtMost(0.3));
+  private static final String FULL = "with pods";
 
   /** The number of pods is that of each rollout. */
   public Rollouts {
@@ -58,10 +54,11 @@ public record Rollouts(Contest contest, int nodes, int pods) {
       }
     }
     contest.print("One control plane", """
-        %,d hollow nodes, and %d rollouts of %,d pods, each until all pods are Running. CPU and memory (RSS) are those
-        of store, API server, controllers and scheduler together. At rest means after %d s without changes, for %d s.
+        %,d hollow nodes, and %d rollouts of %,d pods, each until all pods are Running. The sides run one after the
+        other, Kubernetes without its client rate limits. CPU and memory are those of store, API server, controllers
+        and scheduler together. Idle means after %d s without changes, for %d s.
         """.formatted(nodes, ROLLOUTS, pods, plan.rest().warmUp().toSeconds(), plan.rest().measured().toSeconds()),
-        figures, GOALS);
+        figures);
   }
 
   /** Otherwise this JVM's compilers would take the cores from the side that is measured first. */
@@ -88,21 +85,20 @@ public record Rollouts(Contest contest, int nodes, int pods) {
       var client = new RestClient(transport);
       informer.listen(census::changed);
       informer.synced().orTimeout(1, TimeUnit.MINUTES).join();
-      long cpuBefore = ProcReading.of(plane.pids(0)).cpuNanos();
-      long began = time.nanos();
       for (int rollout = 1; rollout <= ROLLOUTS; rollout++) {
+        long cpuBefore = ProcReading.cpuNanosOf(plane.pids(0));
         long rolloutBegan = time.nanos();
         for (int i = 0; i < DEPLOYMENTS; i++) {
           client.create(ResourceTypes.DEPLOYMENTS, "default",
               Manifests.deployment("load-" + rollout + "-" + i, each / DEPLOYMENTS));
         }
         census.await(rollout * each, ROLLOUT_MAX);
-        figures.add(side, RATE + " in rollout " + rollout, each / time.secondsSince(rolloutBegan));
+        double rate = each / time.secondsSince(rolloutBegan);
+        figures.add(side, RATE, rate);
+        figures.add(side, CPU, (ProcReading.cpuNanosOf(plane.pids(0)) - cpuBefore) / 1e6 / each);
+        figures.addDetail(side, RATE + " in rollout " + rollout, rate);
       }
-      figures.add(side, RATE, ROLLOUTS * each / time.secondsSince(began));
-      var after = ProcReading.of(plane.pids(0));
-      figures.add(side, CPU, (after.cpuNanos() - cpuBefore) / 1e6 / ROLLOUTS / each);
-      figures.add(side, "memory at the end of the rollouts, MB", after.rssBytes() / 1e6);
+      Memory.of(plane.pids(0)).addTo(figures, side, "last rollout");
     }
   }
 
@@ -110,17 +106,10 @@ public record Rollouts(Contest contest, int nodes, int pods) {
       throws IOException, InterruptedException {
     contest.progress("measuring " + side + " at rest, " + state);
     var rest = Rest.measure(plane.pids(0), contest.plan().under(), contest.plan().rest(), contest.time());
-    figures.add(side, memory(state), rest.megabytes());
-    figures.add(side, cpuAtRest(state), rest.cpuPercent());
+    var title = "idle, " + state;
+    rest.memory().addTo(figures, side, title);
+    figures.add(side, title + ": % of a core", rest.cpuPercent());
     rest.diskMegabytesPerHour()
-        .ifPresent(written -> figures.add(side, "disk writes at rest, " + state + ", MB per hour", written));
-  }
-
-  private static String memory(String state) {
-    return "memory at rest, " + state + ", MB";
-  }
-
-  private static String cpuAtRest(String state) {
-    return "CPU at rest, " + state + ", % of a core";
+        .ifPresent(written -> figures.addDetail(side, title + ": disk writes, MB per hour", written));
   }
 }

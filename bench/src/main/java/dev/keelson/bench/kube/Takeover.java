@@ -5,7 +5,6 @@ import dev.keelson.bench.contest.Contest;
 import dev.keelson.bench.contest.Outage;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.ControlPlane;
-import dev.keelson.bench.report.Goal;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -19,9 +18,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
  */
 public record Takeover(Contest contest) {
   private static final int SERVERS = 3;
-  private static final Goal GOAL = Goal.atMost(3);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
@@ -43,7 +39,6 @@ public record Takeover(Contest contest) {
 
   public void run() throws IOException, InterruptedException {
     var figures = contest.ofControlPlanes();
-    var goals = new HashMap<String, Goal>();
     for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
       for (var outage : Outage.of(contest, side)) {
         var all = failEach(side, outage);
@@ -51,12 +46,11 @@ public record Takeover(Contest contest) {
         var scheduler = "scheduler after %s%s, s".formatted(outage.fault().title(), outage.condition());
         figures.add(side.serverName(), controllers, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
         figures.add(side.serverName(), scheduler, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
-        goals.putAll(Map.of(controllers, GOAL, scheduler, GOAL));
       }
     }
     contest.print("Failover of controllers and scheduler", """
         All processes of one of three servers get the signal. The time ends when a new ReplicaSet has its pod, or a new
-        pod its node. The worst of three faults, one for each server.""", figures, goals);
+        pod its node. The worst of three faults, one for each server.""", figures);
   }
 
   private List<Delays> failEach(Contestant side, Outage outage) throws IOException, InterruptedException {

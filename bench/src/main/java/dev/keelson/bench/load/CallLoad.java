@@ -1,11 +1,11 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.wire.Connections;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
  * @param scripts gives each client, by its number, what it asks
  */
 public record CallLoad(String name, String title, int clients, int connections, IntFunction<Script> scripts)
-    implements Workload {
+    implements CountedLoad {
   /** Longer than any election; a call that takes longer is stuck. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
 
@@ -33,6 +33,14 @@ public record CallLoad(String name, String title, int clients, int connections, 
       var measured = tally.measure(target, window);
       tally.awaitEnd(busy, ANSWER_MAX);
       return tally.with(measured);
+    }
+  }
+
+  @Override
+  public Outcome send(Target target, int requests) throws InterruptedException {
+    var tally = new Tally();
+    try (var open = target.connect(connections)) {
+      return tally.measure(target, requests, () -> start(open, tally, target.time()));
     }
   }
 
@@ -48,7 +56,7 @@ public record CallLoad(String name, String title, int clients, int connections, 
   private CountDownLatch start(Connections open, Tally tally, Time time) {
     var busy = new CountDownLatch(clients);
     for (var i = 0; i < clients; i++) {
-      new Caller(scripts.apply(i), new Route(open, i, clients < connections), tally, time, busy).ask();
+      new Caller(scripts.apply(i), open.at(i), tally, time, busy).ask();
     }
     return busy;
   }

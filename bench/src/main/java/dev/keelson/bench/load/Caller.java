@@ -3,6 +3,7 @@ package dev.keelson.bench.load;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Time;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -17,29 +18,28 @@ final class Caller extends ClientCall.Listener<byte[]> {
   private static final byte[] NO_ANSWER = {};
 
   private final Script script;
-  private final Route route;
+  private final Channel channel;
   private final Tally tally;
   private final Time time;
   private final CountDownLatch busy;
-  private int asked;
   private long askedNanos;
   private byte[] answer = NO_ANSWER;
 
   /** @param busy counted down once, when the caller has stopped */
-  Caller(Script script, Route route, Tally tally, Time time, CountDownLatch busy) {
+  Caller(Script script, Channel channel, Tally tally, Time time, CountDownLatch busy) {
     this.script = script;
-    this.route = route;
+    this.channel = channel;
     this.tally = tally;
     this.time = time;
     this.busy = busy;
   }
 
   void ask() {
-    if (!tally.running() || script.done()) {
+    if (!tally.takeRequest() || script.done()) {
       busy.countDown();
       return;
     }
-    var call = route.channel(asked++).newCall(script.next(), CallOptions.DEFAULT);
+    var call = channel.newCall(script.next(), CallOptions.DEFAULT);
     answer = NO_ANSWER;
     askedNanos = time.nanos();
     call.start(this, new Metadata());

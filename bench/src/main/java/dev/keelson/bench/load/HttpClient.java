@@ -48,7 +48,7 @@ final class HttpClient implements HttpListener {
   }
 
   private void ask(Consumer<byte[]> wire) {
-    if (!tally.running() || script.done()) {
+    if (!tally.takeRequest() || script.done()) {
       over = true;
       busy.countDown();
       return;

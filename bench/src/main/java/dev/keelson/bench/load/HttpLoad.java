@@ -1,10 +1,10 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.wire.HttpConnections;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public record HttpLoad(
     String title,
     int clients,
     Supplier<HttpConnections> connections,
-    IntFunction<? extends HttpScript> scripts) implements Workload {
+    IntFunction<? extends HttpScript> scripts) implements CountedLoad {
   /** As for calls: longer than any election. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
 
@@ -35,6 +35,14 @@ public record HttpLoad(
       var measured = tally.measure(target, window);
       tally.awaitEnd(busy, ANSWER_MAX);
       return tally.with(measured);
+    }
+  }
+
+  @Override
+  public Outcome send(Target target, int requests) throws InterruptedException {
+    var tally = new Tally();
+    try (var open = connections.get()) {
+      return tally.measure(target, requests, () -> start(open, target, tally));
     }
   }
 

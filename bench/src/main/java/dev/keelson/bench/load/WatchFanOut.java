@@ -1,10 +1,11 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Target;
+import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.wire.Connections;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
  * Many watchers of one prefix, several on each stream, and writers that continue when every watcher has received the
  * previous value. Operations are delivered events.
  */
-public record WatchFanOut(String name, String title, int watchers, int streams) implements Workload {
+public record WatchFanOut(String name, String title, int watchers, int streams) implements CountedLoad {
   /** Enough that the members are never idle, few enough that the figure is not a queue's length. */
   private static final int WRITERS = 8;
 
@@ -27,13 +28,7 @@ public record WatchFanOut(String name, String title, int watchers, int streams) 
     var tally = new Tally();
     try (var open = target.connect(streams)) {
       var busy = new CountDownLatch(WRITERS);
-      var writers = IntStream.range(0, WRITERS)
-          .mapToObj(i -> new WaveWriter(i, watchers, new Route(open, i, false), tally, target.time(), busy))
-          .toList();
-      if (!watch(open, writers, tally)) {
-        tally.failed("the watchers were not created in " + ANSWER_MAX.toSeconds() + " s");
-      }
-      writers.forEach(WaveWriter::put);
+      watch(open, tally, target.time(), busy).forEach(WaveWriter::put);
       var measured = tally.measure(target, window);
       if (!busy.await(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
         tally.failed("events were missing after " + ANSWER_MAX.toSeconds() + " s");
@@ -42,12 +37,34 @@ public record WatchFanOut(String name, String title, int watchers, int streams) 
     }
   }
 
-  private boolean watch(Connections open, List<WaveWriter> writers, Tally tally) throws InterruptedException {
+  /** The requests are the writers' puts. */
+  @Override
+  public Outcome send(Target target, int requests) throws InterruptedException {
+    var tally = new Tally();
+    try (var open = target.connect(streams)) {
+      var busy = new CountDownLatch(WRITERS);
+      var writers = watch(open, tally, target.time(), busy);
+      return tally.measure(target, requests, () -> {
+        writers.forEach(WaveWriter::put);
+        return busy;
+      });
+    }
+  }
+
+  /** Creates the watchers, and returns the writers, which have not started yet. */
+  private List<WaveWriter> watch(Connections open, Tally tally, Time time, CountDownLatch busy)
+      throws InterruptedException {
+    var writers = IntStream.range(0, WRITERS)
+        .mapToObj(i -> new WaveWriter(i, watchers, open.at(i), tally, time, busy))
+        .toList();
     var created = new CountDownLatch(watchers);
     for (var i = 0; i < streams; i++) {
       var share = (watchers + i) / streams;
       WatchStream.open(open.at(i), share, writers, created, tally);
     }
-    return created.await(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    if (!created.await(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      tally.failed("the watchers were not created in " + ANSWER_MAX.toSeconds() + " s");
+    }
+    return writers;
   }
 }

@@ -5,6 +5,7 @@ import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.PutTemplate;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -18,7 +19,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
 
   private final int number;
   private final int watchers;
-  private final Route route;
+  private final Channel channel;
   private final Tally tally;
   private final Time time;
   private final CountDownLatch busy;
@@ -27,10 +28,10 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
   private final SplittableRandom random;
   private long putNanos;
 
-  WaveWriter(int number, int watchers, Route route, Tally tally, Time time, CountDownLatch busy) {
+  WaveWriter(int number, int watchers, Channel channel, Tally tally, Time time, CountDownLatch busy) {
     this.number = number;
     this.watchers = watchers;
-    this.route = route;
+    this.channel = channel;
     this.tally = tally;
     this.time = time;
     this.busy = busy;
@@ -38,13 +39,13 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
   }
 
   void put() {
-    if (!tally.running()) {
+    if (!tally.takeRequest()) {
       busy.countDown();
       return;
     }
     putNanos = time.nanos();
     missing.set(watchers + 1);
-    var call = route.channel(0).newCall(Methods.PUT, CallOptions.DEFAULT);
+    var call = channel.newCall(Methods.PUT, CallOptions.DEFAULT);
     call.start(this, new Metadata());
     call.request(2);
     call.sendMessage(template.fill(SPACE, number, random));

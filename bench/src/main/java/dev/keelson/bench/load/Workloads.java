@@ -1,14 +1,17 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.bench.measure.Batch;
+import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Target;
-import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.wire.HttpConnections;
+import dev.keelson.bench.wire.Keys;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /**
  * All workloads, and the data that the servers need for them. Keys have 8 bytes and values 256, as in etcd's own
@@ -19,16 +22,11 @@ public final class Workloads {
   public static final char SPACE = 'k';
   static final int VALUE_BYTES = 256;
 
-  /** How many keys the workloads read and overwrite. */
-  static final int KEYS = 100_000;
+  /** The keys that the workloads read. */
+  private static final int KEYS = 1_000;
 
-  private static final int RANGE_ROWS = 1_000;
-  private static final double WRITE_SHARE = 0.1;
-
-  /** Multiples of three, so that each member gets as many. */
-  private static final int CONNECTIONS_FEW = 12;
-
-  private static final int CONNECTIONS_MANY = 99;
+  /** A multiple of three, so that each member gets as many. */
+  private static final int CONNECTIONS = 12;
 
   /** Gentle: members that have just started, on a busy machine, must not lose their leader over it. */
   private static final int FILLERS = 4;
@@ -39,33 +37,31 @@ public final class Workloads {
 
   private Workloads() {}
 
-  public static List<Workload> all() {
-    return Stream.concat(puts().stream(), others().stream()).toList();
+  /** Needs the path of etcd's load program. */
+  public static List<Batch> all(Path benchmark) {
+    var program = benchmark.toString();
+    var put = List.of(program, "put", "--key-size=" + Keys.BYTES, "--val-size=" + VALUE_BYTES, "--sequential-keys",
+        "--key-space-size=100000");
+    var get = List.of(program, "range", key(0), "--consistency=l");
+    return List.of(
+        batch("put-1", "puts, 1 client", 1, put, 1_500),
+        batch("put-100", "puts, 100 clients", 100, put, 15_000),
+        batch("put-1000", "puts, 1,000 clients", 1_000, put, 20_000),
+        batch("get-1", "linearizable gets, 1 client", 1, get, 3_000),
+        batch("get", "linearizable gets, 100 clients", 100, get, 20_000),
+        batch("get-serializable", "serializable gets, 100 clients", 100,
+            List.of(program, "range", key(0), "--consistency=s"), 30_000),
+        batch("range", "ranges of 1,000 keys, 12 clients", 12, List.of(program, "range", key(0), key(KEYS)), 600),
+        new Batch(new CallLoad("txn", "compare-and-puts, 100 clients", 100, CONNECTIONS,
+            i -> new CompareAndPutScript(i, random(i))), 15_000),
+        new Batch(v2("v2-put", "v2 puts, 100 clients", true), 15_000),
+        new Batch(v2("v2-get", "v2 gets, 100 clients", false), 60_000),
+        new Batch(watch(1_000), 400));
   }
 
-  /** These need no data. */
-  public static List<Workload> puts() {
-    return List.of(
-        put("put-1", "put, 1 client", 1, 3),
-        put("put-100", "put, 100 clients", 100, CONNECTIONS_FEW),
-        put("put-1000", "put, 1,000 clients", 1_000, CONNECTIONS_MANY));
-  }
-
-  private static List<Workload> others() {
-    return List.of(
-        new CallLoad("get-1", "linearizable get, 1 client", 1, 3, i -> new GetScript(false, random(i))),
-        new CallLoad(
-            "get", "linearizable get, 100 clients", 100, CONNECTIONS_FEW, i -> new GetScript(false, random(i))),
-        new CallLoad("get-serializable", "serializable get, 100 clients", 100, CONNECTIONS_FEW,
-            i -> new GetScript(true, random(i))),
-        new CallLoad("range", "range of 1,000, 10 clients", 10, CONNECTIONS_FEW,
-            i -> new RangeScript(RANGE_ROWS, random(i))),
-        new CallLoad("txn", "compare-and-put, 100 clients", 100, CONNECTIONS_FEW,
-            i -> new CompareAndPutScript(i, random(i))),
-        new CallLoad("mixed", "90 % get, 10 % put, 100 clients", 100, CONNECTIONS_FEW, Workloads::mixed),
-        v2("v2-put", "v2 put, 100 connections", true),
-        v2("v2-get", "v2 get, 100 connections", false),
-        watch(1_000));
+  /** The key that a fill writes for a number. */
+  public static String key(int number) {
+    return new String(Keys.key(SPACE, number), StandardCharsets.US_ASCII);
   }
 
   /** Writes what the workloads expect to find; the error names the peer. */
@@ -93,20 +89,15 @@ public final class Workloads {
     new CallLoad("count", "counting the keys of " + peer, 1, 1, i -> new CountScript(keys)).runOut(target, COUNT_MAX);
   }
 
-  public static Workload watch(int watchers) {
-    return new WatchFanOut("watch", "watch, %,d watchers".formatted(watchers), watchers, CONNECTIONS_FEW);
+  public static CountedLoad watch(int watchers) {
+    return new WatchFanOut("watch", "events, %,d watchers".formatted(watchers), watchers, CONNECTIONS);
   }
 
-  private static Workload put(String name, String title, int clients, int connections) {
-    return new CallLoad(name, title, clients, connections, i -> new PutScript(random(i)));
+  private static Batch batch(String name, String title, int clients, List<String> command, int requests) {
+    return new Batch(new BenchmarkLoad(name, title, clients, command, requests), requests);
   }
 
-  private static Script mixed(int caller) {
-    return new MixedScript(new GetScript(false, random(caller)), new PutScript(random(-caller)), WRITE_SHARE,
-        random(~caller));
-  }
-
-  private static Workload v2(String name, String title, boolean writes) {
+  private static CountedLoad v2(String name, String title, boolean writes) {
     return new HttpLoad(name, title, 100, HttpConnections::plain, i -> new V2Script(i, writes, random(i)));
   }
 

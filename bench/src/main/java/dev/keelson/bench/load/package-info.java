@@ -1,6 +1,6 @@
 /**
- * The workloads, and the loops that run them against any etcd endpoints. Every run is limited in time and checks each
- * response; a run with an error has no result.
+ * The workloads, and the loops that run them against any etcd endpoints. Every run is limited in time or in requests;
+ * a run with an error has no result.
  *
  * <p>Enter at {@link dev.keelson.bench.load.Workloads}. A {@link dev.keelson.bench.measure.Tally} owns the measurements
  * of a run; each caller owns its script.

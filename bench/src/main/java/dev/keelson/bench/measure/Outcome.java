@@ -17,7 +17,7 @@ public record Outcome(
     double p99Micros,
     long serversCpuNanos,
     long compilersCpuNanos,
-    long rssBytesMax,
+    long pssBytesMax,
     long errors,
     String error) {
   /** Throws if anything went wrong; {@code work} names it in the message. */

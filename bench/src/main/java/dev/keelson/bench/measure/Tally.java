@@ -5,21 +5,30 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.HdrHistogram.Recorder;
 
 /** The shared state of one run: whether it continues, measurements, errors. Any thread. */
 public final class Tally {
   private static final int SIGNIFICANT_DIGITS = 3;
+  private static final Duration BATCH_MAX = Duration.ofMinutes(2);
 
   private final Recorder latencies = new Recorder(SIGNIFICANT_DIGITS);
   private final AtomicBoolean running = new AtomicBoolean(true);
   private final LongAdder errors = new LongAdder();
   private final AtomicReference<String> firstError = new AtomicReference<>("");
+  private final AtomicLong requestsLeft = new AtomicLong(Long.MAX_VALUE);
 
   public boolean running() {
     return running.get();
+  }
+
+  /** Whether a client may send another request. Each call uses one up. */
+  public boolean takeRequest() {
+    return running() && requestsLeft.getAndDecrement() > 0;
   }
 
   public void stop() {
@@ -45,13 +54,26 @@ public final class Tally {
     var from = time.nanos();
     var before = target.usage().get();
     time.pause(window.measured());
+    return finish(target, from, before);
+  }
+
+  /** Measures a number of requests. {@code start} starts the clients, and returns the latch that they count down. */
+  public Outcome measure(Target target, int requests, Supplier<CountDownLatch> start) throws InterruptedException {
+    requestsLeft.set(requests);
+    var before = target.usage().get();
+    long from = target.time().nanos();
+    awaitEnd(start.get(), BATCH_MAX);
+    return with(finish(target, from, before));
+  }
+
+  private Outcome finish(Target target, long from, Usage before) {
     var measured = latencies.getIntervalHistogram();
-    var seconds = time.secondsSince(from);
+    var seconds = target.time().secondsSince(from);
     var after = target.usage().get();
     stop();
     return new Outcome(measured.getTotalCount(), seconds, measured.getValueAtPercentile(50) / 1e3,
         measured.getValueAtPercentile(99) / 1e3, after.cpuNanos() - before.cpuNanos(),
-        Math.max(0, after.compilerNanos() - before.compilerNanos()), after.rssBytesMax(), 0, "");
+        Math.max(0, after.compilerNanos() - before.compilerNanos()), after.pssBytesMax(), 0, "");
   }
 
   /** Counts it as an error if {@code busy} has not reached zero in time. */
@@ -71,7 +93,7 @@ public final class Tally {
   /** The outcome with the errors that are known now. */
   public Outcome with(Outcome measured) {
     return new Outcome(measured.operations(), measured.seconds(), measured.p50Micros(), measured.p99Micros(),
-        measured.serversCpuNanos(), measured.compilersCpuNanos(), measured.rssBytesMax(), errors.sum(),
+        measured.serversCpuNanos(), measured.compilersCpuNanos(), measured.pssBytesMax(), errors.sum(),
         firstError.get());
   }
 }

@@ -5,8 +5,8 @@ package dev.keelson.bench.measure;
  *
  * @param cpuNanos of all of them, since they were started
  * @param compilerNanos of that, what Java's compilers took; 0 for programs that are not Java's
- * @param rssBytesMax of the largest of them, now
+ * @param pssBytesMax of the largest of them, now
  */
-public record Usage(long cpuNanos, long compilerNanos, long rssBytesMax) {
+public record Usage(long cpuNanos, long compilerNanos, long pssBytesMax) {
   public static final Usage UNKNOWN = new Usage(0, 0, 0);
 }

@@ -229,7 +229,7 @@ public final class Cluster implements AutoCloseable {
     return new Usage(
         readings.stream().mapToLong(ProcReading::cpuNanos).sum(),
         readings.stream().mapToLong(ProcReading::compilerNanos).sum(),
-        readings.stream().mapToLong(ProcReading::rssBytes).max().orElseThrow());
+        readings.stream().mapToLong(ProcReading::pssBytes).max().orElseThrow());
   }
 
   /** Bytes below all data directories. */

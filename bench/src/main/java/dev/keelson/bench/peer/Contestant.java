@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param server the program that serves the Kubernetes API: keelson, or kube-apiserver with the other two beside it
  */
 public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolean isKeelson) {
-  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
 
   /** From any program in the product's bin directory. */
   public static Contestant keelson(String name, Path program) {
@@ -29,7 +29,8 @@ public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolea
     return new Contestant(versioned("etcd", etcd), etcdctl, server, false);
   }
 
-  private static Peer versioned(String name, Path program) throws IOException, InterruptedException {
+  /** Appends the version that the program prints to the name. */
+  public static Peer versioned(String name, Path program) throws IOException, InterruptedException {
     var unversioned = new Peer(name, program);
     var version = VERSION.matcher(Programs.run(List.of(program.toString(), "--version")));
     return version.find() ? new Peer(name + " " + version.group(), program) : unversioned;

@@ -35,7 +35,7 @@ public final class HollowNodes implements AutoCloseable {
 
   public Usage usage() {
     var reading = process.usage();
-    return new Usage(reading.cpuNanos(), reading.compilerNanos(), reading.rssBytes());
+    return new Usage(reading.cpuNanos(), reading.compilerNanos(), reading.pssBytes());
   }
 
   @Override

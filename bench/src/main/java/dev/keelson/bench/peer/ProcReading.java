@@ -2,7 +2,6 @@ package dev.keelson.bench.peer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,14 +11,14 @@ import java.util.regex.Pattern;
  *
  * @param compilerNanos the part of {@code cpuNanos} that Java's compilers took
  */
-public record ProcReading(long cpuNanos, long compilerNanos, long rssBytes) {
+public record ProcReading(long cpuNanos, long compilerNanos, long pssBytes) {
   /** As HotSpot names their threads. */
   private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
 
   /** The sum over several processes. */
   public static ProcReading of(List<Long> pids) {
     return pids.stream().map(ProcReading::of).reduce(new ProcReading(0, 0, 0), (a, b) -> new ProcReading(
-        a.cpuNanos + b.cpuNanos, a.compilerNanos + b.compilerNanos, a.rssBytes + b.rssBytes));
+        a.cpuNanos + b.cpuNanos, a.compilerNanos + b.compilerNanos, a.pssBytes + b.pssBytes));
   }
 
   static ProcReading of(long pid) {
@@ -27,18 +26,18 @@ public record ProcReading(long cpuNanos, long compilerNanos, long rssBytes) {
       var compilerNanos = ThreadReading.ofProcess(pid).stream()
           .filter(thread -> COMPILER.matcher(thread.name()).matches()).mapToLong(ThreadReading::cpuNanos).sum();
       return new ProcReading(ThreadReading.cpuNanos(Path.of("/proc", Long.toString(pid))), compilerNanos,
-          rssBytes(pid));
+          Memory.of(List.of(pid)).pssBytes());
     } catch (IOException e) {
       throw new UncheckedIOException("process " + pid + " is gone", e);
     }
   }
 
-  private static long rssBytes(long pid) throws IOException {
-    for (var line : Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"))) {
-      if (line.startsWith("VmRSS:")) {
-        return Long.parseLong(line.replaceAll("\\D", "")) << 10;
-      }
+  /** Only the CPU time, which is cheap enough to poll. */
+  public static long cpuNanosOf(List<Long> pids) throws IOException {
+    long sum = 0;
+    for (long pid : pids) {
+      sum += ThreadReading.cpuNanos(Path.of("/proc", Long.toString(pid)));
     }
-    return 0;
+    return sum;
   }
 }

@@ -16,10 +16,10 @@ import java.util.OptionalLong;
  * Linux's count for a process would not do: it charges a whole folio, up to 2 MB, for each small write.
  *
  * @param cpuPercent of one core
- * @param megabytes RSS at the end
+ * @param memory at the end
  * @param diskMegabytesPerHour empty if the directory is not on a block device
  */
-public record Rest(double cpuPercent, double megabytes, OptionalDouble diskMegabytesPerHour) {
+public record Rest(double cpuPercent, Memory memory, OptionalDouble diskMegabytesPerHour) {
   /** See Documentation/block/stat.rst of Linux. */
   private static final int WRITTEN_SECTORS = 6;
 
@@ -37,7 +37,7 @@ public record Rest(double cpuPercent, double megabytes, OptionalDouble diskMegab
     double seconds = time.secondsSince(began);
     var perHour = writtenBytes(under).stream()
         .mapToDouble(written -> (written - writtenBefore.orElseThrow()) / 1e6 * 3600 / seconds).findAny();
-    return new Rest((after.cpuNanos() - before.cpuNanos()) / 1e7 / seconds, after.rssBytes() / 1e6, perHour);
+    return new Rest((after.cpuNanos() - before.cpuNanos()) / 1e7 / seconds, Memory.of(pids), perHour);
   }
 
   /** Includes what is still in the page cache. */

@@ -1,21 +1,32 @@
 package dev.keelson.bench.report;
 
+import dev.keelson.bench.measure.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Collects figures of two sides. A figure that is added several times is shown as its median. */
+/** Collects figures of two sides. A figure that is added several times is shown as its median and range. */
 public final class Comparison {
+  private static final String NONE = "-";
+
   private final String ours;
   private final String theirs;
   private final Consumer<String> progress;
 
   /** By title and side. */
   private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
+
+  private final Set<String> details = new HashSet<>();
+  private final Set<Cell> failed = new LinkedHashSet<>();
+
+  private record Cell(String side, String title) {}
 
   /** Reports each figure to {@code progress}. */
   public Comparison(String ours, String theirs, Consumer<String> progress) {
@@ -30,25 +41,69 @@ public final class Comparison {
     progress.accept("%-18s %-56s %10s".formatted(side, title, number(value)));
   }
 
-  /** Goals are found by title. The table has columns for them only if one of its rows has one. */
-  public Table table(Map<String, Goal> goals) {
-    boolean hasGoals = figures.keySet().stream().anyMatch(goals::containsKey);
-    var head = List.of("", ours, theirs, "ratio", "target", "met").subList(0, hasGoals ? 6 : 4);
-    var rows = new ArrayList<List<String>>();
-    figures.forEach((title, sides) -> {
-      var row = new FigureRow(median(sides, ours), median(sides, theirs));
-      var goal = Optional.ofNullable(goals.get(title));
-      rows.add(List.of(title, row.ours().map(Comparison::number).orElse(Table.NONE),
-          row.theirs().map(Comparison::number).orElse(Table.NONE), Table.cell("%.2f", row.ratio()),
-          goal.map(Goal::text).orElse(""),
-          goal.flatMap(each -> each.isMetBy(row)).map(met -> met ? "yes" : "no").orElse("")).subList(0, head.size()));
-    });
-    return new Table(head, rows);
+  /** Adds a figure that {@link #summary} leaves out. */
+  public void addDetail(String side, String title, double value) {
+    details.add(title);
+    add(side, title, value);
   }
 
-  private static Optional<Double> median(Map<String, List<Double>> sides, String side) {
-    return Optional.ofNullable(sides.get(side))
-        .map(values -> Summary.median(values.stream().mapToDouble(Double::doubleValue)));
+  /** Adds the rate, and latency and CPU time as details. An error voids the rates of the other rounds too. */
+  public void addLoad(String side, String title, Outcome outcome) {
+    if (outcome.errors() > 0) {
+      figures.putIfAbsent(title, new HashMap<>());
+      failed.add(new Cell(side, title));
+      progress.accept("%-18s %s FAILED: %s".formatted(side, title, outcome.error()));
+      return;
+    }
+    add(side, title, outcome.operationsPerSecond());
+    addDetail(side, title + ": p50 ms", outcome.p50Micros() / 1e3);
+    addDetail(side, title + ": p99 ms", outcome.p99Micros() / 1e3);
+    addDetail(side, title + ": CPU us each", outcome.cpuMicrosPerOperation());
+  }
+
+  /** The rows in which requests have failed. */
+  public List<String> failures() {
+    return failed.stream().map(cell -> cell.title() + " on " + cell.side()).toList();
+  }
+
+  public Table table() {
+    return tableOf(figures.keySet().stream());
+  }
+
+  public Table summary() {
+    return tableOf(figures.keySet().stream().filter(title -> !details.contains(title)));
+  }
+
+  private Table tableOf(Stream<String> titles) {
+    return new Table(List.of("", ours, theirs, "ratio"), titles.map(this::row).toList());
+  }
+
+  private List<String> row(String title) {
+    var our = new Cell(ours, title);
+    var their = new Cell(theirs, title);
+    boolean hasRatio = !sorted(our).isEmpty() && !sorted(their).isEmpty() && median(their) > 0;
+    return List.of(title, text(our), text(their), hasRatio ? "%.2f".formatted(median(our) / median(their)) : NONE);
+  }
+
+  private String text(Cell cell) {
+    var values = sorted(cell);
+    return switch (values.size()) {
+      case 0 -> failed.contains(cell) ? "failed" : NONE;
+      case 1 -> number(values.getFirst());
+      default -> "%s (%s-%s)".formatted(number(median(cell)), number(values.getFirst()), number(values.getLast()));
+    };
+  }
+
+  private List<Double> sorted(Cell cell) {
+    if (failed.contains(cell)) {
+      return List.of();
+    }
+    return figures.getOrDefault(cell.title(), Map.of()).getOrDefault(cell.side(), List.of()).stream().sorted().toList();
+  }
+
+  private double median(Cell cell) {
+    var values = sorted(cell);
+    return (values.get((values.size() - 1) / 2) + values.get(values.size() / 2)) / 2;
   }
 
   /** With at least three significant digits, down to a thousandth. */

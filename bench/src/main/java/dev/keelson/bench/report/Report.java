@@ -11,6 +11,10 @@ import java.util.function.Consumer;
 public record Report(Consumer<String> document, Consumer<String> progress) {
   /** Prints a section, in which {@code method} says how the figures were measured. */
   public void table(String heading, String method, Table table) {
-    document.accept("\n### " + heading + "\n\n" + method.strip() + "\n\n" + table.markdown() + "\n");
+    document.accept("\n" + section(heading, method, table));
+  }
+
+  static String section(String heading, String method, Table table) {
+    return "## " + heading + "\n\n" + method.strip() + "\n\n" + table.markdown() + "\n";
   }
 }

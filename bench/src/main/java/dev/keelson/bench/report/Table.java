@@ -2,42 +2,11 @@ package dev.keelson.bench.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Rows of cells, the first of each to the left, all others to the right. */
 public record Table(List<String> head, List<List<String>> rows) {
-  static final String NONE = "-";
-
-  /** Each column headed "peer" belongs to the column on its left. */
-  public static Table ofWorkloads(String ours, String theirs, List<Row> rows) {
-    var head = List.of("workload", ours + "/s", theirs + "/s", "ratio", "p50 ms", "peer", "p99 ms", "peer", "ratio",
-        "CPU us/op", "peer", "RSS MB", "peer");
-    return new Table(head, rows.stream().map(Table::cells).toList());
-  }
-
-  private static List<String> cells(Row row) {
-    return List.of(
-        row.title(),
-        cell("%,.0f", row.ours().map(Summary::operationsPerSecond)),
-        cell("%,.0f", row.theirs().map(Summary::operationsPerSecond)),
-        cell("%.2f", row.throughputRatio()),
-        cell("%.2f", row.ours().map(s -> s.p50Micros() / 1e3)),
-        cell("%.2f", row.theirs().map(s -> s.p50Micros() / 1e3)),
-        cell("%.2f", row.ours().map(s -> s.p99Micros() / 1e3)),
-        cell("%.2f", row.theirs().map(s -> s.p99Micros() / 1e3)),
-        cell("%.2f", row.p99Ratio()),
-        cell("%.1f", row.ours().map(Summary::cpuMicros)),
-        cell("%.1f", row.theirs().map(Summary::cpuMicros)),
-        cell("%.0f", row.ours().map(s -> s.rssBytes() / 1e6)),
-        cell("%.0f", row.theirs().map(s -> s.rssBytes() / 1e6)));
-  }
-
-  static String cell(String format, Optional<Double> value) {
-    return value.map(format::formatted).orElse(NONE);
-  }
-
   public String markdown() {
     var lines = all();
     var widths = widths(lines);

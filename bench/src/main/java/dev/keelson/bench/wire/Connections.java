@@ -56,10 +56,6 @@ public final class Connections implements AutoCloseable {
     return changed.thenCompose(Connections::connect);
   }
 
-  public int count() {
-    return channels.size();
-  }
-
   public Channel at(int number) {
     return channels.get(number % channels.size());
   }

@@ -1,33 +1,37 @@
 package dev.keelson.bench.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.bench.measure.Measured;
 import dev.keelson.bench.measure.Outcome;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ComparisonTest {
+  private final Comparison figures = new Comparison("ours", "peer", _ -> { });
+
   @Test
   void the_median_of_an_even_number_of_rounds_lies_between_the_two_in_the_middle() {
-    var summary = Summary.of(List.of(round(1, 100), round(2, 400), round(3, 200), round(4, 300)));
-    assertEquals(250, summary.operationsPerSecond());
+    List.of(100, 400, 200, 300).forEach(rate -> figures.add("ours", "puts", rate));
+    assertEquals("250 (100-400)", figures.table().rows().getFirst().get(1));
   }
 
   @Test
-  void a_ratio_above_one_means_that_we_do_more() {
-    var row = new Row("put", Optional.of(Summary.of(List.of(round(1, 300)))),
-        Optional.of(Summary.of(List.of(round(1, 100)))));
-    assertEquals(Optional.of(3.0), row.throughputRatio());
+  void the_ratio_divides_our_median_by_that_of_the_peer() {
+    List.of(900, 100, 300).forEach(rate -> figures.addLoad("ours", "puts", round(rate, 0)));
+    figures.addLoad("peer", "puts", round(100, 0));
+    assertEquals(List.of(List.of("puts", "300 (100-900)", "100", "3.00")), figures.summary().rows());
   }
 
   @Test
-  void a_peer_without_figures_has_no_ratio() {
-    var row = new Row("put", Optional.empty(), Optional.of(Summary.of(List.of(round(1, 100)))));
-    assertEquals(Optional.empty(), row.throughputRatio());
-    assertEquals(Optional.empty(), row.p99Ratio());
+  void a_peer_without_figures_or_with_zero_has_no_ratio() {
+    figures.add("ours", "memory", 75);
+    figures.add("peer", "memory", 0);
+    figures.add("ours", "CPU", 0.1);
+    assertEquals(List.of(List.of("memory", "75.0", "0.000", "-"), List.of("CPU", "0.100", "-", "-")),
+        figures.table().rows());
   }
 
   @Test
@@ -43,25 +47,28 @@ final class ComparisonTest {
   }
 
   @Test
-  void a_target_applies_to_the_median_or_to_its_ratio_and_stays_open_without_the_peer() {
-    var figures = new Comparison("ours", "peer", _ -> { });
-    List.of(9_000, 1_000, 1_500).forEach(rate -> figures.add("ours", "puts", rate));
-    figures.add("peer", "puts", 1_000);
-    figures.add("ours", "memory", 75);
-    figures.add("peer", "memory", 0);
-    figures.add("ours", "CPU", 0.1);
-    assertEquals(
-        """
-        |        |  ours |  peer | ratio |       target | met |
-        | ------ | ----: | ----: | ----: | -----------: | --: |
-        | puts   | 1,500 | 1,000 |  1.50 |   ratio >= 2 |  no |
-        | memory |  75.0 | 0.000 |     - |        <= 80 | yes |
-        | CPU    | 0.100 |     - |     - | ratio <= 0.3 |     |""",
-        figures.table(Map.of("puts", Goal.ratioAtLeast(2), "memory", Goal.atMost(80), "CPU", Goal.ratioAtMost(0.3)))
-            .markdown());
+  void a_failed_request_in_one_round_fails_the_row() {
+    List.of(0, 1, 0).forEach(errors -> figures.addLoad("ours", "puts", round(300, errors)));
+    figures.addLoad("peer", "puts", round(100, 0));
+    assertEquals(List.of(List.of("puts", "failed", "100", "-")), figures.summary().rows());
+    assertEquals(List.of("puts on ours"), figures.failures());
   }
 
-  private static Measured round(int number, long operations) {
-    return new Measured("keelson", number, "put", new Outcome(operations, 1, 1, 2, 3, 0, 4, 0, ""));
+  @Test
+  void the_page_has_the_setup_and_the_sections_without_details() throws IOException {
+    var page = new Page();
+    figures.addDetail("ours", "a detail", 1);
+    page.add("Only details", "Method.", figures);
+    figures.add("ours", "puts", 300);
+    page.add("Puts", "Method.", figures);
+    var text = page.markdown("Two cores.");
+    assertTrue(text.contains("\n\nTwo cores.\n\n"), text);
+    assertTrue(text.contains("\n\n## Puts\n\nMethod.\n\n" + figures.summary().markdown() + "\n\n## "), text);
+    List.of("a detail", "Only details", "{{").forEach(absent -> assertFalse(text.contains(absent), absent));
+    assertEquals(2, figures.table().rows().size());
+  }
+
+  private static Outcome round(int operations, int errors) {
+    return new Outcome(operations, 1, 1, 2, 3, 0, 4, errors, "");
   }
 }

@@ -1,0 +1,49 @@
+package dev.keelson.bench.contest;
+
+import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.measure.Batch;
+import dev.keelson.bench.peer.Cluster;
+import dev.keelson.bench.peer.Contestant;
+import dev.keelson.bench.peer.Memory;
+import dev.keelson.bench.report.Comparison;
+import java.io.IOException;
+import java.util.List;
+
+/** Members that have been idle since their start: their size, and their first requests. Each round has new ones. */
+public record ColdStores(Contest contest, List<Batch> batches, boolean tls) {
+  public void run() throws IOException, InterruptedException {
+    var plan = contest.plan();
+    var figures = contest.ofStores();
+    for (int round = 0; round < plan.rounds(); round++) {
+      contest.progress("round %d of %d: starting members, and leaving them idle".formatted(round + 1, plan.rounds()));
+      round(contest.sides(round), figures);
+    }
+    contest.print("Three cold members" + Contest.suffix(tls), """
+        Each round starts new members and leaves them idle for %d s. Memory is that of one member. They then get 1,000
+        keys and the workloads in this order, so each row is warmer than the one before. Workloads are in operations per
+        second.""".formatted(plan.idle().toSeconds()), figures);
+  }
+
+  /** Both sides are idle at the same time, which saves minutes. The first is gone before the second gets requests. */
+  private void round(List<Contestant> sides, Comparison figures) throws IOException, InterruptedException {
+    try (var second = contest.start(sides.getLast(), Contest.MEMBERS, tls)) {
+      try (var first = contest.start(sides.getFirst(), Contest.MEMBERS, tls)) {
+        contest.awaitQuiet(List.of(first, second));
+        contest.time().pause(contest.plan().idle());
+        contest.awaitQuiet(List.of(first, second));
+        Memory.of(first.pids()).dividedBy(Contest.MEMBERS).addTo(figures, sides.getFirst().name(), "idle");
+        Memory.of(second.pids()).dividedBy(Contest.MEMBERS).addTo(figures, sides.getLast().name(), "idle");
+        load(sides.getFirst(), first, figures);
+      }
+      load(sides.getLast(), second, figures);
+    }
+  }
+
+  private void load(Contestant side, Cluster cluster, Comparison figures) throws IOException, InterruptedException {
+    Workloads.fill(side.name(), cluster.target());
+    contest.awaitQuiet(List.of(cluster));
+    for (var batch : batches) {
+      figures.addLoad(side.name(), batch.load().title(), batch.send(cluster.target(), contest.plan().scale()));
+    }
+  }
+}
