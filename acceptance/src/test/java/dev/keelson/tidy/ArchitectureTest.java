@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.keelson.gotext.time.SystemTime;
 import java.net.URL;
 import java.net.URLConnection;
 import java.nio.file.CopyOption;
@@ -44,7 +45,10 @@ final class ArchitectureTest {
   private static final Map<String, Set<String>> CLOCKS_AND_DICE = Map.of(
       "java.lang.System", Set.of("nanoTime", "currentTimeMillis"),
       "java.time.Instant", Set.of("now"),
-      "java.time.Clock", Set.of("systemUTC", "systemDefaultZone"),
+      "java.time.Clock", Set.of("system", "systemUTC", "systemDefaultZone"),
+      "java.time.InstantSource", Set.of("system"),
+      "java.time.LocalDateTime", Set.of("now"),
+      "java.time.ZonedDateTime", Set.of("now"),
       "java.lang.Math", Set.of("random"),
       "java.util.UUID", Set.of("randomUUID"),
       "java.util.concurrent.ThreadLocalRandom", Set.of("current"));
@@ -269,8 +273,13 @@ final class ArchitectureTest {
   static final ArchRule packages_form_no_cycles = slices().matching("dev.keelson.(**)").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule only_system_time_reads_the_clock =
-      noClasses().that().doNotHaveSimpleName("SystemTime").should().accessTargetWhere(readsClockOrDice());
+  static final ArchRule only_system_time_reads_the_clock = noClasses()
+      .that().doNotBelongToAnyOf(SystemTime.class).should().accessTargetWhere(readsClockOrDice());
+
+  @ArchTest
+  static final ArchRule the_agent_is_wired_with_a_clock_that_never_goes_back = noClasses()
+      .that(resideInAPackage("dev.keelson.agent.program..").and(not(named("ForwardClock"))))
+      .should().dependOnClassesThat().belongToAnyOf(SystemTime.class);
 
   @ArchTest
   static final ArchRule one_converter_reads_duration_flags = methods()

@@ -1,7 +1,7 @@
 package dev.keelson.bench;
 
 import dev.keelson.bench.kube.FleetBench;
-import dev.keelson.bench.measure.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,6 +19,6 @@ record FleetOptions(Path program, Path under, int nodes, int pods) {
   }
 
   FleetBench bench() {
-    return new FleetBench(program, under, nodes, pods, new SystemTime(), System.err::println);
+    return new FleetBench(program, under, nodes, pods, SystemTime.CLOCK, System.err::println);
   }
 }

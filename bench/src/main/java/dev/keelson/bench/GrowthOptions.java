@@ -4,10 +4,10 @@ import dev.keelson.bench.growth.GrowthBench;
 import dev.keelson.bench.growth.GrowthBench.Part;
 import dev.keelson.bench.growth.GrowthBench.Sizes;
 import dev.keelson.bench.growth.Step;
-import dev.keelson.bench.measure.SystemTime;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.report.Comparison;
 import dev.keelson.bench.report.Report;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,6 +59,6 @@ record GrowthOptions(List<Contestant> sides, Path under, Sizes sizes, Set<Part> 
   }
 
   private GrowthBench bench(Contestant side, Sizes chosen, Consumer<String> progress) {
-    return new GrowthBench(side, sides.getFirst().etcdctl(), under, chosen, new SystemTime(), progress);
+    return new GrowthBench(side, sides.getFirst().etcdctl(), under, chosen, SystemTime.CLOCK, progress);
   }
 }

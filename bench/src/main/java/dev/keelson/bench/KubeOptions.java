@@ -3,8 +3,8 @@ package dev.keelson.bench;
 import dev.keelson.bench.kube.KubeBench;
 import dev.keelson.bench.kube.KubeBench.Choice;
 import dev.keelson.bench.kube.KubeBench.Part;
-import dev.keelson.bench.measure.SystemTime;
 import dev.keelson.bench.measure.Window;
+import dev.keelson.gotext.time.SystemTime;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,6 +22,6 @@ record KubeOptions(Choice choice) {
   }
 
   KubeBench bench() {
-    return new KubeBench(choice, new SystemTime(), System.err::println);
+    return new KubeBench(choice, SystemTime.CLOCK, System.err::println);
   }
 }

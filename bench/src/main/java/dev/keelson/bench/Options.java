@@ -13,12 +13,13 @@ import dev.keelson.bench.kube.Takeover;
 import dev.keelson.bench.kube.UpstreamCreates;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
-import dev.keelson.bench.measure.SystemTime;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.report.Page;
 import dev.keelson.bench.report.Report;
+import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,7 +124,7 @@ final class Options {
     if (kubernetes.isEmpty() && (page || chosen.contains("apiserver"))) {
       throw new IllegalArgumentException("--page and --only=apiserver need --kubernetes=DIRECTORY");
     }
-    var contest = new Contest(ours, theirs, plan, new SystemTime(), report, new Page());
+    var contest = new Contest(ours, theirs, plan, SystemTime.CLOCK, report, new Page());
     var others = new LinkedHashMap<String, Suite.Part>();
     others.put("idle", new IdleMembers(contest, tlsModes)::run);
     others.put("single", new SingleMember(contest, quick ? 50_000 : 1_000_000)::run);

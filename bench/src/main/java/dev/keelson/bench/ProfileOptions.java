@@ -2,12 +2,12 @@ package dev.keelson.bench;
 
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
-import dev.keelson.bench.measure.SystemTime;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.profile.ProfileBench;
 import dev.keelson.bench.report.Table;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,7 @@ record ProfileOptions(
 
   List<Table> run() throws IOException, InterruptedException {
     var bench = new ProfileBench(new Peer("keelson", program), new Window(Duration.ZERO, measured), under,
-        new SystemTime(), System.err::println);
+        SystemTime.CLOCK, System.err::println);
     if (workload.equals(CREATES)) {
       return bench.ofCreates();
     }

@@ -31,7 +31,7 @@ record Suite(Contest contest, Map<String, Suite.Part> parts, boolean writesPage)
     var setup = setup();
     contest.report().document().accept(setup);
     var failed = new ArrayList<String>();
-    long began = contest.time().nanos();
+    long began = contest.time().monotonicNanos();
     for (var part : parts.entrySet()) {
       contest.progress("== %s (after %.1f minutes)".formatted(part.getKey(), contest.time().secondsSince(began) / 60));
       try {

@@ -3,12 +3,12 @@ package dev.keelson.dist;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.localcluster.DirectoryOption;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.secrets.ClusterSecrets;
 import dev.keelson.setup.status.Servers;
-import dev.keelson.setup.status.SystemTime;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,10 +6,9 @@ import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -39,7 +38,7 @@ final class BackupCommand {
       if (!job.forEtcdctl()) {
         throw refused;
       }
-      var now = Instant.ofEpochSecond(0, new SystemTime().unixNanos()).atZone(ZoneId.systemDefault());
+      var now = SystemTime.CLOCK.instant().atZone(ZoneId.systemDefault());
       job.terminal().complain(LOG_TIME.format(now) + " I | " + refused.getMessage());
       throw Failure.silent(ExitCode.ERROR);
     }

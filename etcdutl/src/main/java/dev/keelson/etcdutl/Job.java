@@ -3,10 +3,9 @@ package dev.keelson.etcdutl;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,7 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
 
   /** @param fields the members of a JSON object */
   void log(String what, String fields) {
-    var now = Instant.ofEpochSecond(0, new SystemTime().unixNanos()).truncatedTo(ChronoUnit.SECONDS);
+    var now = SystemTime.CLOCK.instant().truncatedTo(ChronoUnit.SECONDS);
     terminal.complain(now + "\tinfo\t" + what + "\t{" + fields + "}");
   }
 }

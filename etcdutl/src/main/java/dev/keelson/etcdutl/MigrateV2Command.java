@@ -5,7 +5,7 @@ import dev.keelson.api.etcd.offline.V2Migration;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,7 @@ final class MigrateV2Command {
       job.terminal().out().println("using default transformer");
     }
     boolean migrated = new V2Migration(directory, job.path("wal-dir"), !job.arguments().truth("no-ttl"), transformer,
-        new SystemTime().unixNanos()).run();
+        SystemTime.CLOCK.unixNanos()).run();
     job.terminal().out().println(migrated ? "finished transforming keys" : "no v2 keys to migrate");
   }
 }

@@ -1,8 +1,8 @@
 package dev.keelson.raft;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.store.loop.Loop;
 import dev.keelson.store.loop.ThreadLoop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

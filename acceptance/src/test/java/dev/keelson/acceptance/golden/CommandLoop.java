@@ -2,9 +2,9 @@ package dev.keelson.acceptance.golden;
 
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.etcdctl.time.SystemTime;
 import dev.keelson.etcdctl.v2.V2Program;
 import dev.keelson.etcdctl.v3.V3Program;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -47,7 +47,7 @@ public final class CommandLoop {
     var input = new ByteArrayInputStream(requests.readUTF().getBytes(StandardCharsets.UTF_8));
     var output = new ByteArrayOutputStream();
     var errors = new ByteArrayOutputStream();
-    var terminal = new Terminal(input, new Output(output), new Output(errors), environment, new SystemTime());
+    var terminal = new Terminal(input, new Output(output), new Output(errors), environment, SystemTime.CLOCK);
     int exit = api.equals("2") ? V2Program.run(words, terminal) : V3Program.run(words, terminal);
     terminal.flush();
     answers.writeInt(exit);

@@ -208,16 +208,17 @@ public final class AgentCommand implements Callable<Integer> {
     var nodeName = name == null ? HostName.read().toLowerCase(Locale.ROOT) : name;
     Files.createDirectories(data);
     parts.add(lock(data));
-    var membership = new Membership(data.resolve("pki"), nodeName, SystemTime.CLOCK);
+    var membership = new Membership(data.resolve("pki"), nodeName, ForwardClock.SYSTEM);
     var unverified = kubeconfigs.isEmpty()
-        ? new Joining(membership, SystemTime.CLOCK).ensureMember(ticket) : List.<String>of();
+        ? new Joining(membership, ForwardClock.SYSTEM).ensureMember(ticket) : List.<String>of();
     var credentials = kubeconfigs.isEmpty() ? membership.kubeconfigs() : kubeconfigs;
     var servers = KnownServers.open(data, credentials, unverified);
     Transport transport = kubeconfigs.isEmpty()
-        ? parts.add(MemberTransport.open(membership, servers.learned(), SystemTime.CLOCK, life::exit))
+        ? parts.add(MemberTransport.open(membership, servers.learned(), ForwardClock.SYSTEM, life::exit))
         : parts.add(ServerRing.read(kubeconfigs, servers.learned(), "kubelet"));
     Transport everywhere = kubeconfigs.isEmpty()
-        ? parts.add(new AccountTransport(credentials, servers.learned(), transport, NETWORK_READER, SystemTime.CLOCK))
+        ? parts.add(new AccountTransport(credentials, servers.learned(), transport, NETWORK_READER,
+            ForwardClock.SYSTEM))
         : transport;
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
         addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, data, parts, life)) : addresses, port,

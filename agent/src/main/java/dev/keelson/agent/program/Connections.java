@@ -52,9 +52,9 @@ final class Connections {
       AgentMetrics metrics) throws IOException {
     boolean connected = PodNetwork.isConfigured(NETWORKS);
     var policies = parts.add(NetworkPolicies.start(new PolicySettings(settings.name(), Tools.HERE), client, nodes,
-        SystemTime.CLOCK, random, reporter("network policy enforcement")));
+        ForwardClock.SYSTEM, random, reporter("network policy enforcement")));
     var network = parts.add(
-        PodNetwork.start(podNetwork, nodes, policies.ready(), SystemTime.CLOCK, reporter("pod network")));
+        PodNetwork.start(podNetwork, nodes, policies.ready(), ForwardClock.SYSTEM, reporter("pod network")));
     dns.follow(nodes, settings.name());
     var services = dns.services();
     var cluster = settings.cluster();
@@ -64,14 +64,14 @@ final class Connections {
       }
     });
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
-        settings.port(), dns.address(), Tools.HERE), services, nodes, SystemTime.CLOCK,
+        settings.port(), dns.address(), Tools.HERE), services, nodes, ForwardClock.SYSTEM,
         reporter("service proxy")));
     parts.add(selfTest.start(podNetwork, nodes, dns, network.ready()));
-    parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, SystemTime.CLOCK,
+    parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, ForwardClock.SYSTEM,
         () -> metrics.withProcess(proxy.metrics())));
     metrics.add(proxy::metrics);
     parts.add(BalancerAddresses.start(new BalancerSettings(settings.name(), settings.address(), Tools.HERE),
-        services, nodes, SystemTime.CLOCK, reporter("load balancer")));
+        services, nodes, ForwardClock.SYSTEM, reporter("load balancer")));
     dns.awaitFirstStart(proxy.ready());
     if (connected) { // Pods would start at once, and a machine that was off has no rules.
       policies.ready().join();

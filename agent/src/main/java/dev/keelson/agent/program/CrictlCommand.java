@@ -54,7 +54,7 @@ public final class CrictlCommand implements Callable<Integer>, RuntimeCommand.Pa
   private final Terminal terminal;
 
   public CrictlCommand() {
-    this(System.getenv(), new Terminal(System.out, System.err, SystemTime.CLOCK));
+    this(System.getenv(), new Terminal(System.out, System.err, ForwardClock.SYSTEM));
   }
 
   public CrictlCommand(Map<String, String> environment, Terminal terminal) {

@@ -9,6 +9,6 @@ public final class DnsMain {
 
   public static void main(String[] args) {
     Footprint.limit(Footprint.Profile.CLIENT);
-    DnsProgram.run(DnsMain.class, args, SystemTime.CLOCK);
+    DnsProgram.run(DnsMain.class, args, ForwardClock.SYSTEM);
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.gotext.time.SystemTime;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
@@ -11,6 +12,9 @@ import java.util.function.LongSupplier;
  * thread.
  */
 final class ForwardClock implements InstantSource {
+  /** The clock that all parts of an agent share. */
+  static final InstantSource SYSTEM = new ForwardClock(SystemTime.CLOCK, SystemTime.CLOCK::monotonicNanos);
+
   private final InstantSource machine;
   private final LongSupplier nanos;
   private final ReentrantLock lock = new ReentrantLock();

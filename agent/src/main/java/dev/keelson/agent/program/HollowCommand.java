@@ -112,13 +112,13 @@ public final class HollowCommand implements Callable<Integer> {
     var latency = new Latency(pullDelay, startDelay, stopDelay, runTime, failureRate);
     var capacity = Map.of("cpu", cpu, "memory", memory, "pods", pods, "ephemeral-storage", "100Gi");
     var settings = new HollowSettings(nodes, prefix, capacity, latency, events, inFlightMax);
-    long chance = seed == null ? SystemTime.CLOCK.millis() : seed;
+    long chance = seed == null ? ForwardClock.SYSTEM.millis() : seed;
     var transport = parts.add(ServerRing.read(kubeconfigs, "kubelet"));
     var client = new RestClient(transport);
     var random = new Random(chance);
-    parts.add(HollowCluster.start(client, settings, SystemTime.CLOCK, random, fault::complete));
+    parts.add(HollowCluster.start(client, settings, ForwardClock.SYSTEM, random, fault::complete));
     if (volumes) {
-      parts.add(HollowVolumes.start(client, SystemTime.CLOCK, random));
+      parts.add(HollowVolumes.start(client, ForwardClock.SYSTEM, random));
     }
     LOG.atInfo().addKeyValue("nodes", nodes).addKeyValue("seed", chance).log("ready: all nodes are registered");
     var broken = fault.join();

@@ -129,8 +129,8 @@ final class NodeAgent {
   NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLife life) {
     this.settings = settings;
     this.access = access;
-    this.client = new RestClient(new MeteredTransport(access.own(), metrics.requests(), SystemTime.CLOCK));
-    this.cluster = new RestClient(new MeteredTransport(access.cluster(), metrics.requests(), SystemTime.CLOCK));
+    this.client = new RestClient(new MeteredTransport(access.own(), metrics.requests(), ForwardClock.SYSTEM));
+    this.cluster = new RestClient(new MeteredTransport(access.cluster(), metrics.requests(), ForwardClock.SYSTEM));
     this.parts = parts;
     this.life = life;
     this.fault = life.fault();
@@ -163,8 +163,8 @@ final class NodeAgent {
     NodeBaseline.podsMount().create(settings.data().resolve("pods"));
     var socket = socket(cgroups);
     var cri = parts.add(Cri.open(socket));
-    var runtime = RuntimeStart.await(cri, socket, containerdData(), SystemTime.CLOCK);
-    var events = parts.add(EventWriter.start(client, SystemTime.CLOCK))
+    var runtime = RuntimeStart.await(cri, socket, containerdData(), ForwardClock.SYSTEM);
+    var events = parts.add(EventWriter.start(client, ForwardClock.SYSTEM))
         .recorder(new EventSource("kubelet", settings.name()));
     var archives = importArchives(cri, runtime.getRuntimeName(), socket, events);
     var contents = new CriContents(cri, LOGS, settings.containers().pauseImage(), archives::images);
@@ -186,14 +186,14 @@ final class NodeAgent {
     var _ = nodes.listen(equipment.volumes().drivers()::nodeChanged);
     var place = runtimeSettings(machine, runtime.getRuntimeName());
     var reports = parts.add(
-        Reports.start(client, REPORTS_IN_FLIGHT, SystemTime.CLOCK, settings.data().resolve("reports")));
-    var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, SystemTime.CLOCK));
-    var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, SystemTime.CLOCK));
+        Reports.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data().resolve("reports")));
+    var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, ForwardClock.SYSTEM));
+    var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
     life.started();
     archives.awaitImported();
     var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals, devices)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
-        statics.reports(reports::offer), events, admission, SystemTime.CLOCK, fault::complete)));
+        statics.reports(reports::offer), events, admission, ForwardClock.SYSTEM, fault::complete)));
     life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes)));
     followPodNetwork(nodes, node);
     devices.report(heartbeats, nodes, node, equipment.devices());
@@ -205,7 +205,7 @@ final class NodeAgent {
     var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
         .open(networkSettings(), nodes, names, selfTest, parts, metrics);
     parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
-        SystemTime.CLOCK, random));
+        ForwardClock.SYSTEM, random));
     reports.catchUp();
     follow(node, mirrors, network);
     var pods = new RuntimePods(node, equipment, place);
@@ -233,7 +233,7 @@ final class NodeAgent {
     return parts.add(Heartbeats.start(client,
         new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
-        SystemTime.CLOCK, random));
+        ForwardClock.SYSTEM, random));
   }
 
   private ImageArchives importArchives(Cri cri, String runtimeName, Path socket, EventRecorder events) {
@@ -258,7 +258,7 @@ final class NodeAgent {
   /** Only of our own containerd: where another one is used, its shims are no concern of the agent. */
   private void endOldShims(Path socket, Cri cri, CriContents contents) {
     if (settings.runtime().isEmpty()) {
-      cri.onRemoved(parts.add(OldShims.start(socket, contents::sandboxIds, SystemTime.CLOCK))::removed);
+      cri.onRemoved(parts.add(OldShims.start(socket, contents::sandboxIds, ForwardClock.SYSTEM))::removed);
     }
   }
 
@@ -275,14 +275,14 @@ final class NodeAgent {
     var objects = new ReferencedObjects(client);
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
     var volumes = parts.add(Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes,
-        SystemTime.CLOCK, PluginDirectories.HERE));
-    var calls = new RuntimeMetrics(SystemTime.CLOCK);
+        ForwardClock.SYSTEM, PluginDirectories.HERE));
+    var calls = new RuntimeMetrics(ForwardClock.SYSTEM);
     cri.reportTo(calls);
     metrics.add(calls::families);
-    var podMetrics = new PodMetrics(SystemTime.CLOCK);
+    var podMetrics = new PodMetrics(ForwardClock.SYSTEM);
     metrics.add(podMetrics::families);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, allocatable),
-        parts.add(Prober.start(commands, SystemTime.CLOCK, random)), new Hooks(commands, SystemTime.CLOCK),
+        parts.add(Prober.start(commands, ForwardClock.SYSTEM, random)), new Hooks(commands, ForwardClock.SYSTEM),
         devices(volumes.drivers(), devices.plugins()), devices.allocations(), podMetrics);
   }
 
@@ -367,14 +367,15 @@ final class NodeAgent {
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
         credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
     var volumeMetrics =
-        new VolumeMetrics(volumes, SystemTime.CLOCK, task -> Thread.ofPlatform().name("claims").daemon().start(task));
+        new VolumeMetrics(volumes, ForwardClock.SYSTEM,
+            task -> Thread.ofPlatform().name("claims").daemon().start(task));
     metrics.add(() -> volumeMetrics.read(pods.pods()));
     metrics.add(certificate::metrics);
     if (access.own() instanceof MemberTransport member) {
       metrics.add(member::metrics);
     }
     var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
-        new MetricSources(metrics::all, equipment.prober()::metrics), SystemTime.CLOCK));
+        new MetricSources(metrics::all, equipment.prober()::metrics), ForwardClock.SYSTEM));
     certificate.start(server::present);
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);

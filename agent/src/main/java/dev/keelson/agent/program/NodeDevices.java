@@ -33,7 +33,7 @@ final class NodeDevices {
     this.metrics = metrics;
     var directory = settings.data().resolve("devices");
     var plugins = parts.add(new DevicePlugins(directory.resolve("resources"), DevicePlugins.Timeouts.USUAL));
-    this.allocations = new Allocations(directory.resolve("pods"), plugins, SystemTime.CLOCK);
+    this.allocations = new Allocations(directory.resolve("pods"), plugins, ForwardClock.SYSTEM);
     metrics.add(plugins::families);
     metrics.add(allocations::families);
     parts.add(RegistrationService.start(PluginDirectories.HERE.devicePlugins(), plugins));

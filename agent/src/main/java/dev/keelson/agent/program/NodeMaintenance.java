@@ -57,23 +57,23 @@ final class NodeMaintenance {
     var housekeeper = parts.add(GarbageCollector.start(
         runtimeContents, podDependencies.cgroups(), gauge, this::podUids,
         settings.containers().options().collection(logs, settings.data().resolve("reserve")),
-        disks.logs(logs, settings, events), SystemTime.CLOCK));
+        disks.logs(logs, settings, events), ForwardClock.SYSTEM));
     var dependencies =
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
     Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,
         "EvictionThresholdMet", "Attempting to reclaim " + resource);
     var evictor = parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,
-        disks::evictionPressures, SystemTime.CLOCK));
+        disks::evictionPressures, ForwardClock.SYSTEM));
     metrics.add(evictor::metrics);
   }
 
   StatsProvider figures(LinuxMachine machine, Closer parts) {
     var about = new NodeStatsProvider.About(
         settings.name(), MachinePaths.USUAL.proc(), machine.processors(), machine.memoryBytes(),
-        SystemTime.CLOCK.instant());
+        ForwardClock.SYSTEM.instant());
     var cgroups = podDependencies.cgroups();
-    var history = parts.add(UsageHistory.start(cgroups::nodeUsage, SystemTime.CLOCK));
-    return new NodeStatsProvider(about, gauge, cgroups, disk(), runtimePods::pods, history, SystemTime.CLOCK);
+    var history = parts.add(UsageHistory.start(cgroups::nodeUsage, ForwardClock.SYSTEM));
+    return new NodeStatsProvider(about, gauge, cgroups, disk(), runtimePods::pods, history, ForwardClock.SYSTEM);
   }
 
   private DiskUsage disk() {

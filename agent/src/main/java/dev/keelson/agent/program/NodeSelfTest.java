@@ -64,7 +64,7 @@ final class NodeSelfTest {
         () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
         SelfTestSettings.Timing.DEFAULT, Tools.HERE);
     var start = new SelfTest.Start(network, dns.listening(), decided);
-    return SelfTest.start(settings, start, readiness, SystemTime.CLOCK, new SecureRandom());
+    return SelfTest.start(settings, start, readiness, ForwardClock.SYSTEM, new SecureRandom());
   }
 
   /** Leaves out what other programs provide. */

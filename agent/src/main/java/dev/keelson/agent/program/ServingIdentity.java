@@ -30,7 +30,7 @@ final class ServingIdentity {
         List.of(settings.name()), settings.addresses().stream().map(InetAddress::ofLiteral).toList());
     return new ServingCertificate(new ServingCertificate.Settings(
         settings.name(), names, settings.data().resolve("pki/serving.pem"), authorities(), requests),
-        client, SystemTime.CLOCK);
+        client, ForwardClock.SYSTEM);
   }
 
   /** The CA of the cluster's servers is also that of its users. */

@@ -130,7 +130,7 @@ public final class TokenCommand implements Callable<Integer> {
           + ": check that its controllers are running");
     }
     var token = JoinToken.forNodes(new SecureRandom());
-    var tokens = new JoinTokens(client, url, authorities, SystemTime.CLOCK);
+    var tokens = new JoinTokens(client, url, authorities, ForwardClock.SYSTEM);
     if (rotate) {
       System.err.println("keelson token: node tokens invalidated: " + tokens.revokeNodeTokens());
     }

@@ -3,11 +3,11 @@ package dev.keelson.api.etcd;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.serving.http.server.ListenAddress;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.StopSignal;
 import dev.keelson.serving.lifecycle.TrainedClasses;
-import dev.keelson.store.loop.SystemTime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -65,7 +65,7 @@ final class Program {
       }
     }
     supervisor.ready();
-    TrainedClasses.initializeInBackground(new SystemTime()::monotonicNanos);
+    TrainedClasses.initializeInBackground(SystemTime.CLOCK::monotonicNanos);
   }
 
   private static void announce(SocketAddress address, String what) {

@@ -7,7 +7,7 @@ import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.TlsSettings;
 import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.tls.PortTls;
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,7 +21,7 @@ record SecurePorts(Optional<PortTls> clients, Optional<PortTls> peers) {
   private static final String FIXTURES = "fixtures";
 
   static SecurePorts open(Settings settings) throws IOException {
-    Instant now = Instant.ofEpochSecond(0, new SystemTime().unixNanos());
+    Instant now = SystemTime.CLOCK.instant();
     MemberSettings member = settings.member();
     Path made = member.dataDirectory().resolve(FIXTURES);
     ClientSettings client = settings.client();

@@ -1,12 +1,12 @@
 package dev.keelson.bench.contest;
 
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.ProcReading;
 import dev.keelson.bench.report.Comparison;
 import dev.keelson.bench.report.Page;
 import dev.keelson.bench.report.Report;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, 
   void awaitQuiet(List<Cluster> clusters) throws IOException, InterruptedException {
     var pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
     clusters.forEach(cluster -> pids.addAll(cluster.pids()));
-    long began = time.nanos();
+    long began = time.monotonicNanos();
     while (time.secondsSince(began) < QUIET_MAX.toSeconds()) {
       long before = ProcReading.cpuNanosOf(pids);
       time.pause(QUIET_INTERVAL);

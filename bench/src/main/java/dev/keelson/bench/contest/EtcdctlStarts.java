@@ -66,7 +66,7 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   }
 
   private double millisToRequest(List<String> command, SilentServer server) throws IOException, InterruptedException {
-    long began = contest.time().nanos();
+    long began = contest.time().monotonicNanos();
     var process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
     try {
       if (!server.awaitRequest(WAIT_MAX)) {
@@ -79,7 +79,7 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   }
 
   private double millisToOutput(List<String> command, String expected) throws IOException, InterruptedException {
-    long began = contest.time().nanos();
+    long began = contest.time().monotonicNanos();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     CompletableFuture.delayedExecutor(WAIT_MAX.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
     try (var output = process.inputReader()) {

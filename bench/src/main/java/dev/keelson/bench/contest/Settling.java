@@ -2,9 +2,9 @@ package dev.keelson.bench.contest;
 
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Target;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
+import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,14 +41,14 @@ public final class Settling {
 
   /** Runs every workload at least once. */
   public void run(String peer, Target target) throws InterruptedException {
-    var began = time.nanos();
+    var began = time.monotonicNanos();
     var busiest = pass(target);
     long leastNanos = target.usage().get().compilerNanos() > 0 ? LONGEST.toNanos() / 2 : 0;
-    while (time.nanos() - began < (busiest.compilersShare() > IDLE ? LONGEST.toNanos() : leastNanos)) {
+    while (time.monotonicNanos() - began < (busiest.compilersShare() > IDLE ? LONGEST.toNanos() : leastNanos)) {
       busiest = pass(target);
       progress.accept("%-18s warming up for %3d s: %,.0f/s, cpu %.1f us/op, %.0f %% of it in JIT compilers"
           .formatted(peer,
-          Duration.ofNanos(time.nanos() - began).toSeconds(), busiest.operationsPerSecond(),
+          Duration.ofNanos(time.monotonicNanos() - began).toSeconds(), busiest.operationsPerSecond(),
           busiest.cpuMicrosPerOperation(), busiest.compilersShare() * 100));
     }
   }

@@ -30,7 +30,7 @@ public record SingleMember(Contest contest, int keys) {
     var title = "%,d keys: ".formatted(keys);
     try (var cluster = contest.start(side, 1, false)) {
       contest.awaitQuiet(List.of(cluster));
-      long began = contest.time().nanos();
+      long began = contest.time().monotonicNanos();
       Workloads.fill(name, cluster.target(), 0, keys);
       figures.add(name, title + "write, s", contest.time().secondsSince(began));
       contest.awaitQuiet(List.of(cluster));

@@ -72,7 +72,7 @@ public final class WarmStores implements AutoCloseable {
       Workloads.fill(side.name(), of(side).target());
     }
     awaitQuiet();
-    long began = contest.time().nanos();
+    long began = contest.time().monotonicNanos();
     int passes = 0;
     do {
       passes++;

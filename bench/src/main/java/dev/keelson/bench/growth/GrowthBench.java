@@ -3,13 +3,13 @@ package dev.keelson.bench.growth;
 import dev.keelson.bench.kube.ApiLoads;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Target;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.peer.Programs;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +68,7 @@ public final class GrowthBench {
       int written = 0;
       double seconds = 0;
       for (int keys : sizes.keys()) {
-        var began = time.nanos();
+        var began = time.monotonicNanos();
         while (written < keys) {
           int next = Math.min(keys, written + KEYS_BETWEEN_PROGRESS);
           Workloads.fill(store.name(), cluster.target(), written, next);
@@ -78,7 +78,7 @@ public final class GrowthBench {
         seconds += time.secondsSince(began);
         add("keys: write", keys, seconds, cluster.target());
         add("keys: kill -9 to ready", keys, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
-        began = time.nanos();
+        began = time.monotonicNanos();
         Workloads.count(store.name(), cluster.target(), keys);
         add("keys: count", keys, time.secondsSince(began), cluster.target());
       }
@@ -99,7 +99,7 @@ public final class GrowthBench {
       var loads = ApiLoads.prepare(cluster);
       double seconds = 0;
       for (int objects : sizes.objects()) {
-        var began = time.nanos();
+        var began = time.monotonicNanos();
         loads.fill(objects);
         seconds += time.secondsSince(began);
         add("ConfigMaps: create", objects, seconds, cluster.target());
@@ -112,10 +112,10 @@ public final class GrowthBench {
   private void large(Peer store) throws IOException, InterruptedException {
     int values = (int) (sizes.megabytes() * 1_000_000L / Workloads.LARGE_BYTES);
     try (var cluster = Cluster.start(store, 1, under, time, NO_QUOTA)) {
-      long began = time.nanos();
+      long began = time.monotonicNanos();
       Workloads.fillLarge(store.name(), cluster.target(), values, 0);
       add("values of 64 KB: write", values, time.secondsSince(began), cluster.target());
-      began = time.nanos();
+      began = time.monotonicNanos();
       Workloads.fillLarge(store.name(), cluster.target(), values / 10, values);
       add("values of 64 KB: overwrite", values / 10, time.secondsSince(began), cluster.target());
       add("values of 64 KB: kill -9 to ready", values, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
@@ -129,7 +129,7 @@ public final class GrowthBench {
   private void etcdctl(Cluster cluster, String work, int count, String... words)
       throws IOException, InterruptedException {
     var patient = Stream.concat(Stream.of("--command-timeout=1h"), Stream.of(words)).toArray(String[]::new);
-    long began = time.nanos();
+    long began = time.monotonicNanos();
     Programs.run(cluster.etcdctl(etcdctl, patient));
     add("values of 64 KB: " + work, count, time.secondsSince(began), cluster.target());
   }

@@ -3,12 +3,12 @@ package dev.keelson.bench.kube;
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.kube.KubeBench.Choice;
 import dev.keelson.bench.measure.Outcome;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.report.Table;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,12 +113,12 @@ final class FairnessBench {
 
   private List<Histogram> measure(List<Victim> victims) throws IOException, InterruptedException {
     var latencies = victims.stream().map(_ -> new Histogram(3)).toList();
-    long from = time.nanos() + window.warmUp().toNanos();
+    long from = time.monotonicNanos() + window.warmUp().toNanos();
     // Without a sample, a victim that was delayed beyond the window would show a latency of 0.
-    while (time.nanos() < from + window.measured().toNanos() || latencies.getFirst().getTotalCount() == 0) {
+    while (time.monotonicNanos() < from + window.measured().toNanos() || latencies.getFirst().getTotalCount() == 0) {
       for (int i = 0; i < victims.size(); i++) {
         long took = victims.get(i).ask();
-        if (time.nanos() >= from) {
+        if (time.monotonicNanos() >= from) {
           latencies.get(i).recordValue(took);
         }
         time.pause(BETWEEN_REQUESTS);

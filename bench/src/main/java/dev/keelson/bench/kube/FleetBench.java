@@ -1,12 +1,12 @@
 package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Work;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.HollowNodes;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.report.Table;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -62,7 +62,7 @@ public final class FleetBench {
   /** The same, with the last roll-out in the hands of the observer. */
   public Table run(Observer observer) throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(program, 1, under, time)) {
-      var began = time.nanos();
+      var began = time.monotonicNanos();
       try (var fleet = HollowNodes.start(program, nodes, cluster.kubeconfig(0), under, time);
           var transport = new HttpsTransport(Kubeconfig.read(cluster.kubeconfig(0)), "keelson")) {
         add(Line.ofSeconds("%,d nodes registered".formatted(nodes), time.secondsSince(began)));
@@ -81,7 +81,7 @@ public final class FleetBench {
       informer.synced().join();
       client.create(ResourceTypes.DEPLOYMENTS, "default", Manifests.deployment("scaled", 0));
       time.pause(SETTLE);
-      var began = time.nanos();
+      var began = time.monotonicNanos();
       scale(client, "scaled", SCALED_TO);
       census.await(SCALED_TO, ROLL_OUT_MAX);
       add(Line.ofSeconds("scale 0 to " + SCALED_TO + ", all Running", time.secondsSince(began)));
@@ -96,7 +96,7 @@ public final class FleetBench {
   }
 
   private void rollOut(ApiClient client, PodCensus census) throws IOException, InterruptedException {
-    var began = time.nanos();
+    var began = time.monotonicNanos();
     for (int i = 0; i < DEPLOYMENTS; i++) {
       client.create(ResourceTypes.DEPLOYMENTS, "default", Manifests.deployment("load-" + i, pods / DEPLOYMENTS));
     }
@@ -111,7 +111,7 @@ public final class FleetBench {
       throws IOException, InterruptedException {
     long server = cluster.target().usage().get().cpuNanos();
     long agent = fleet.usage().cpuNanos();
-    var began = time.nanos();
+    var began = time.monotonicNanos();
     int all = scaleAll(client, census, pods / DEPLOYMENTS);
     add(Line.of("second rollout, pods reaching Running", "%,.0f/s".formatted(all / time.secondsSince(began))));
     add(perPod("server", cluster.target().usage().get().cpuNanos() - server, all));

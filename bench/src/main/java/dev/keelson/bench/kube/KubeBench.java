@@ -2,13 +2,13 @@ package dev.keelson.bench.kube;
 
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.measure.Outcome;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Pauses;
 import dev.keelson.bench.report.Table;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class KubeBench {
   }
 
   private void oneMember() throws IOException, InterruptedException {
-    var began = time.nanos();
+    var began = time.monotonicNanos();
     try (var cluster = KubeCluster.start(choice.program(), 1, choice.under(), time)) {
       add(Line.ofSeconds("first start to /readyz", time.secondsSince(began)));
       var loads = ApiLoads.prepare(cluster);
@@ -120,7 +120,7 @@ public final class KubeBench {
       var pauses = Pauses.record(cluster.members());
       long leaders = cluster.members().leadersSeen();
       long before = cluster.target().usage().get().pssBytesMax();
-      var began = time.nanos();
+      var began = time.monotonicNanos();
       loads.define();
       add(Line.ofSeconds(Definitions.COUNT + " CRDs of 200 KB, three members",
           time.secondsSince(began)));

@@ -1,7 +1,7 @@
 package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.bench.measure.Time;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ final class PodCensus {
     running += (is.running() ? 1 : 0) - (was.running() ? 1 : 0);
     bound += (is.bound() ? 1 : 0) - (was.bound() ? 1 : 0);
     if (is.bound() && !was.bound()) {
-      lastBoundNanos = time.nanos();
+      lastBoundNanos = time.monotonicNanos();
       firstBoundNanos = bound == 1 ? lastBoundNanos : firstBoundNanos;
     }
   }
@@ -75,14 +75,14 @@ final class PodCensus {
 
   /** Waits until the expected number of pods runs, and no other pod exists; regularly prints the progress. */
   void await(int expected, Duration max) throws IOException, InterruptedException {
-    long deadline = time.nanos() + max.toNanos();
-    long report = time.nanos() + BETWEEN_REPORTS.toNanos();
+    long deadline = time.monotonicNanos() + max.toNanos();
+    long report = time.monotonicNanos() + BETWEEN_REPORTS.toNanos();
     while (!isRunning(expected)) {
-      if (time.nanos() > report) {
+      if (time.monotonicNanos() > report) {
         progress.accept("  " + count());
         report += BETWEEN_REPORTS.toNanos();
       }
-      if (time.nanos() > deadline) {
+      if (time.monotonicNanos() > deadline) {
         throw new IOException("expected " + expected + " pods after " + max.toSeconds() + " s, found " + count());
       }
       time.pause(PAUSE);

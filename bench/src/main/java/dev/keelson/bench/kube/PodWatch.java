@@ -3,12 +3,12 @@ package dev.keelson.bench.kube;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Target;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.wire.HttpConnections;
 import dev.keelson.bench.wire.HttpListener;
+import dev.keelson.gotext.time.Time;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -55,7 +55,7 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
   private void pace(Writer writer, Tally tally, Time time) {
     try {
       while (tally.running()) {
-        writer.patch("{\"metadata\":{\"annotations\":{\"sent\":\"@%d@\"}}}".formatted(time.nanos()));
+        writer.patch("{\"metadata\":{\"annotations\":{\"sent\":\"@%d@\"}}}".formatted(time.monotonicNanos()));
         time.pause(pause);
       }
     } catch (InterruptedException ending) {
@@ -129,7 +129,7 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
         sawPod = true;
         watching.countDown();
       }
-      var now = time.nanos();
+      var now = time.monotonicNanos();
       var text = content.toString(StandardCharsets.US_ASCII);
       for (var at = text.indexOf(MARK); at >= 0; at = text.indexOf(MARK, at + 1)) {
         var end = text.indexOf('@', at + MARK.length());

@@ -87,7 +87,7 @@ public record Rollouts(Contest contest, int nodes, int pods) {
       informer.synced().orTimeout(1, TimeUnit.MINUTES).join();
       for (int rollout = 1; rollout <= ROLLOUTS; rollout++) {
         long cpuBefore = ProcReading.cpuNanosOf(plane.pids(0));
-        long rolloutBegan = time.nanos();
+        long rolloutBegan = time.monotonicNanos();
         for (int i = 0; i < DEPLOYMENTS; i++) {
           client.create(ResourceTypes.DEPLOYMENTS, "default",
               Manifests.deployment("load-" + rollout + "-" + i, each / DEPLOYMENTS));

@@ -86,7 +86,7 @@ public record Takeover(Contest contest) {
 
   private Delays probe(ApiClient client, Informer pods, String name) throws IOException, InterruptedException {
     var time = contest.time();
-    long began = time.nanos();
+    long began = time.monotonicNanos();
     var created = new CompletableFuture<Double>();
     var bound = new CompletableFuture<Double>();
     pods.listen((_, after) -> after.ifPresent(pod -> {
@@ -106,7 +106,7 @@ public record Takeover(Contest contest) {
   }
 
   private void repeatUntil(CompletableFuture<?> done, Runnable step) throws IOException, InterruptedException {
-    long began = contest.time().nanos();
+    long began = contest.time().monotonicNanos();
     while (!done.isDone()) {
       if (contest.time().secondsSince(began) > WAIT_MAX.toSeconds()) {
         throw new IOException("the control plane did not act within " + WAIT_MAX.toSeconds() + " s");

@@ -36,7 +36,7 @@ public record UpstreamCreates(Contest contest, Peer apiserver) {
   }
 
   private void warmUp(List<Side> sides) throws IOException, InterruptedException {
-    long began = contest.time().nanos();
+    long began = contest.time().monotonicNanos();
     do {
       for (var side : sides) {
         var work = "warming up " + side.name() + " under kube-apiserver";

@@ -1,8 +1,8 @@
 package dev.keelson.bench.kube;
 
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.wire.HttpListener;
+import dev.keelson.gotext.time.Time;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +75,7 @@ final class Victim implements HttpListener {
       connected = true;
     }
     var bytes = request.apply(version);
-    long sent = time.nanos();
+    long sent = time.monotonicNanos();
     wire.accept(bytes);
     var answer = next();
     var found = VERSION.matcher(answer.text());
@@ -106,7 +106,7 @@ final class Victim implements HttpListener {
 
   @Override
   public void answered(int status, int bodyBytes, Consumer<byte[]> to) {
-    events.add(new Event(status, body.toString(), time.nanos(), to));
+    events.add(new Event(status, body.toString(), time.monotonicNanos(), to));
     body.setLength(0);
   }
 

@@ -43,12 +43,12 @@ record BenchmarkLoad(String name, String title, int clients, List<String> comman
   /** Runs the program at least once. The latencies are those of the last run. */
   private Outcome measure(Target target, int requests, Duration atLeast) throws InterruptedException {
     var before = target.usage().get();
-    long began = target.time().nanos();
+    long began = target.time().monotonicNanos();
     var runs = new ArrayList<BenchmarkOutput>();
     try {
       do {
         runs.add(BenchmarkOutput.parse(Programs.run(commandLine(target, requests))));
-      } while (target.time().nanos() - began < atLeast.toNanos());
+      } while (target.time().monotonicNanos() - began < atLeast.toNanos());
     } catch (IOException failure) {
       var text = failure.toString();
       return new Outcome(0, 0, 0, 0, 0, 0, 0, 1, text.substring(Math.max(0, text.length() - ERROR_CHARACTERS_MAX)));

@@ -1,7 +1,7 @@
 package dev.keelson.bench.load;
 
 import dev.keelson.bench.measure.Tally;
-import dev.keelson.bench.measure.Time;
+import dev.keelson.gotext.time.Time;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -41,7 +41,7 @@ final class Caller extends ClientCall.Listener<byte[]> {
     }
     var call = channel.newCall(script.next(), CallOptions.DEFAULT);
     answer = NO_ANSWER;
-    askedNanos = time.nanos();
+    askedNanos = time.monotonicNanos();
     call.start(this, new Metadata());
     call.request(2);
     call.sendMessage(script.request());
@@ -55,7 +55,7 @@ final class Caller extends ClientCall.Listener<byte[]> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    var tookNanos = time.nanos() - askedNanos;
+    var tookNanos = time.monotonicNanos() - askedNanos;
     if (!status.isOk()) {
       fail(status.toString());
     } else if (!accepted()) {

@@ -1,8 +1,8 @@
 package dev.keelson.bench.load;
 
 import dev.keelson.bench.measure.Tally;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.wire.HttpListener;
+import dev.keelson.gotext.time.Time;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
@@ -30,7 +30,7 @@ final class HttpClient implements HttpListener {
 
   @Override
   public void answered(int status, int bodyBytes, Consumer<byte[]> wire) {
-    tally.answered(time.nanos() - askedNanos);
+    tally.answered(time.monotonicNanos() - askedNanos);
     if (script.accepts(status, bodyBytes)) {
       ask(wire);
     } else {
@@ -54,7 +54,7 @@ final class HttpClient implements HttpListener {
       return;
     }
     var request = script.next();
-    askedNanos = time.nanos();
+    askedNanos = time.monotonicNanos();
     wire.accept(request);
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.bench.load;
 
 import dev.keelson.bench.measure.Tally;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.PutTemplate;
+import dev.keelson.gotext.time.Time;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -43,7 +43,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
       busy.countDown();
       return;
     }
-    putNanos = time.nanos();
+    putNanos = time.monotonicNanos();
     missing.set(watchers + 1);
     var call = channel.newCall(Methods.PUT, CallOptions.DEFAULT);
     call.start(this, new Metadata());
@@ -58,7 +58,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
       tally.failed("received a duplicate event");
       return;
     }
-    tally.answered(time.nanos() - putNanos);
+    tally.answered(time.monotonicNanos() - putNanos);
     arrived();
   }
 

@@ -1,10 +1,10 @@
 package dev.keelson.bench.load;
 
 import dev.keelson.bench.measure.Target;
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.wire.Connections;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.PutTemplate;
+import dev.keelson.gotext.time.Time;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -34,7 +34,7 @@ public final class WriteProbe implements AutoCloseable {
 
   /** The seconds from now until the first put that is sent from now on succeeds. */
   public double secondsUntilWritten() throws IOException, InterruptedException {
-    long began = time.nanos();
+    long began = time.monotonicNanos();
     var written = new CompletableFuture<Double>();
     for (int sent = 0; !written.isDone(); sent++) {
       if (time.secondsSince(began) > WAIT_MAX.toSeconds()) {

@@ -51,7 +51,7 @@ public final class Tally {
     var time = target.time();
     time.pause(window.warmUp());
     latencies.getIntervalHistogram();
-    var from = time.nanos();
+    var from = time.monotonicNanos();
     var before = target.usage().get();
     time.pause(window.measured());
     return finish(target, from, before);
@@ -61,7 +61,7 @@ public final class Tally {
   public Outcome measure(Target target, int requests, Supplier<CountDownLatch> start) throws InterruptedException {
     requestsLeft.set(requests);
     var before = target.usage().get();
-    long from = target.time().nanos();
+    long from = target.time().monotonicNanos();
     awaitEnd(start.get(), BATCH_MAX);
     return with(finish(target, from, before));
   }

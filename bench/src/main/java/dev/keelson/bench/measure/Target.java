@@ -2,6 +2,7 @@ package dev.keelson.bench.measure;
 
 import dev.keelson.bench.wire.Connections;
 import dev.keelson.bench.wire.TlsFiles;
+import dev.keelson.gotext.time.Time;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;

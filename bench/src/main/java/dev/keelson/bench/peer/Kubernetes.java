@@ -1,6 +1,6 @@
 package dev.keelson.bench.peer;
 
-import dev.keelson.bench.measure.Time;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

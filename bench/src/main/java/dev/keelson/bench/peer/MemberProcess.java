@@ -1,6 +1,6 @@
 package dev.keelson.bench.peer;
 
-import dev.keelson.bench.measure.Time;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class MemberProcess {
 
   /** As the other, of a program that says in other words that it is ready. */
   static MemberProcess start(List<String> command, Path log, String readyLine, Time time) throws IOException {
-    var startedNanos = time.nanos();
+    var startedNanos = time.monotonicNanos();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     var member = new MemberProcess(command, process, log, readyLine, startedNanos);
@@ -51,7 +51,7 @@ final class MemberProcess {
     try (var from = process.inputReader(); var to = Files.newBufferedWriter(log)) {
       for (var line = from.readLine(); line != null; line = from.readLine()) {
         if (line.contains(readyLine)) {
-          readyNanos.complete(time.nanos());
+          readyNanos.complete(time.monotonicNanos());
         }
         to.write(line);
         to.newLine();

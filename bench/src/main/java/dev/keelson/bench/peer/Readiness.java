@@ -1,6 +1,6 @@
 package dev.keelson.bench.peer;
 
-import dev.keelson.bench.measure.Time;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -21,10 +21,10 @@ final class Readiness {
   }
 
   void await() throws IOException, InterruptedException {
-    var deadline = time.nanos() + MAX.toNanos();
+    var deadline = time.monotonicNanos() + MAX.toNanos();
     for (var endpoint : endpoints) {
       while (!isOpen(endpoint)) {
-        if (time.nanos() > deadline) {
+        if (time.monotonicNanos() > deadline) {
           throw new IOException("the API server at " + endpoint + " was not ready after " + MAX.toSeconds() + " s");
         }
         time.pause(PAUSE);

@@ -1,7 +1,7 @@
 package dev.keelson.bench.peer;
 
-import dev.keelson.bench.measure.Time;
 import dev.keelson.bench.measure.Window;
+import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public record Rest(double cpuPercent, Memory memory, OptionalDouble diskMegabyte
       throws IOException, InterruptedException {
     time.pause(window.warmUp());
     var writtenBefore = writtenBytes(under);
-    long began = time.nanos();
+    long began = time.monotonicNanos();
     var before = ProcReading.of(pids);
     time.pause(window.measured());
     var after = ProcReading.of(pids);

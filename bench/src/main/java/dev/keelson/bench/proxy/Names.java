@@ -3,6 +3,7 @@ package dev.keelson.bench.proxy;
 import dev.keelson.agent.network.dns.ClusterDns;
 import dev.keelson.agent.network.dns.RecordFeed;
 import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -70,11 +71,11 @@ final class Names {
           var answer = new DatagramPacket(new byte[512], 512);
           for (int i = first; i < times.length; i += CLIENTS) {
             var question = question(i % services);
-            long begin = System.nanoTime();
+            long begin = SystemTime.CLOCK.monotonicNanos();
             socket.send(new DatagramPacket(question, question.length));
             answer.setLength(512);
             socket.receive(answer);
-            times[i] = System.nanoTime() - begin;
+            times[i] = SystemTime.CLOCK.monotonicNanos() - begin;
           }
         } catch (Exception failed) {
           throw new IllegalStateException(failed);

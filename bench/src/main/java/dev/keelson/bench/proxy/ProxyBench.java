@@ -2,6 +2,7 @@ package dev.keelson.bench.proxy;
 
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.proxy.nftables.Rules;
+import dev.keelson.gotext.time.SystemTime;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -72,9 +73,9 @@ public final class ProxyBench {
   private static double median(int rounds, Work work) throws Exception {
     var times = new double[rounds];
     for (int i = 0; i < rounds; i++) {
-      long begin = System.nanoTime();
+      long begin = SystemTime.CLOCK.monotonicNanos();
       work.run(i);
-      times[i] = (System.nanoTime() - begin) / 1e6;
+      times[i] = (SystemTime.CLOCK.monotonicNanos() - begin) / 1e6;
     }
     Arrays.sort(times);
     return times[rounds / 2];

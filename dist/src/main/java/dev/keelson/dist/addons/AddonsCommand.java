@@ -3,6 +3,7 @@ package dev.keelson.dist.addons;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
@@ -12,7 +13,6 @@ import dev.keelson.setup.addons.Addon;
 import dev.keelson.setup.addons.ClusterAddon;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
-import dev.keelson.setup.status.SystemTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.terminal;
 
-import dev.keelson.etcdctl.time.SystemTime;
-import dev.keelson.etcdctl.time.Time;
+import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.gotext.time.Time;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -19,7 +19,7 @@ public record Terminal(InputStream in, Output out, Output err, Map<String, Strin
         new Output(new FileOutputStream(FileDescriptor.out)),
         new Output(new FileOutputStream(FileDescriptor.err)),
         Started.environment(),
-        new SystemTime());
+        SystemTime.CLOCK);
   }
 
   /** What was said first is seen first, also where both streams end in one place. */

@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.time;
 
+import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 
 /** The moment by which something has to be done. */

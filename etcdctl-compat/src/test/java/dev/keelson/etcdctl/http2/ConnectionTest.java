@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.etcdctl.time.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class ConnectionTest {
   }
 
   private static Deadline soon() {
-    return Deadline.after(Duration.ofSeconds(20), new SystemTime());
+    return Deadline.after(Duration.ofSeconds(20), SystemTime.CLOCK);
   }
 
   private static Arrival arrival(Exchange exchange) throws InterruptedException {

@@ -7,8 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.etcdctl.time.SystemTime;
 import dev.keelson.etcdctl.v2.command.CommandTable;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class V2ProgramTest {
 
   private int run(String... words) {
     var terminal = new Terminal(new ByteArrayInputStream(new byte[0]), new Output(out), new Output(err),
-        Map.of(), new SystemTime());
+        Map.of(), SystemTime.CLOCK);
     var patient = Stream.concat(Stream.of("--timeout", "60s", "--total-timeout", "60s"), Stream.of(words)).toList();
     int code = V2Program.run(patient, terminal);
     terminal.flush();

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.etcdctl.time.SystemTime;
 import dev.keelson.etcdctl.v3.session.GlobalFlags;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class HelpPageTest {
     var out = new ByteArrayOutputStream();
     var terminal = new Terminal(
         new ByteArrayInputStream(new byte[0]), new Output(out), new Output(new ByteArrayOutputStream()), Map.of(),
-        new SystemTime());
+        SystemTime.CLOCK);
     assertEquals(0, V3Program.run(List.of(line.split(" ")), terminal));
     terminal.flush();
     return out.toString(StandardCharsets.UTF_8).lines().toList();

@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.localcluster.machine.Executor;
-import dev.keelson.localcluster.machine.SystemTime;
+import dev.keelson.localcluster.machine.Polling;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -54,7 +55,7 @@ final class Readiness implements AutoCloseable {
 
   private final Layout layout;
   private final Executor executor;
-  private final Instant start = SystemTime.now();
+  private final Instant start = SystemTime.CLOCK.instant();
   private final Map<Path, Long> earlierLogs = new HashMap<>();
   private final Map<Integer, HttpsTransport> servers = new HashMap<>();
 
@@ -118,7 +119,7 @@ final class Readiness implements AutoCloseable {
   }
 
   private void await(String what, Path log, BooleanSupplier isReady) {
-    boolean ready = SystemTime.await(WAIT_MAX, PAUSE, () -> {
+    boolean ready = Polling.await(WAIT_MAX, PAUSE, () -> {
       layout.indexes().forEach(this::checkMember);
       if (layout.hasContainers()) {
         check(Layout.FORWARDER);

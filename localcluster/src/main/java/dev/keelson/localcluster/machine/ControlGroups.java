@@ -71,7 +71,7 @@ final class ControlGroups {
   /** Kills what is still in a group, and removes it. */
   static void remove(String group) {
     var places = places(group);
-    if (!SystemTime.await(REMOVAL_MAX, PAUSE, () -> places.stream().allMatch(ControlGroups::tryRemove))) {
+    if (!Polling.await(REMOVAL_MAX, PAUSE, () -> places.stream().allMatch(ControlGroups::tryRemove))) {
       throw new UserError("the cgroup " + group + " has processes that cannot be killed, which usually wait for a"
           + " disk or a network file system: run this command again when they have exited");
     }

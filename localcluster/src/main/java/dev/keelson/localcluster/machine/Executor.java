@@ -138,12 +138,12 @@ public final class Executor {
       }
     }
     var limit = Running.NODES.containsAll(processes) ? NODE_STOP_MAX : STOP_MAX;
-    if (!SystemTime.await(limit, PAUSE, () -> handles.stream().allMatch(Processes::hasExited))) {
+    if (!Polling.await(limit, PAUSE, () -> handles.stream().allMatch(Processes::hasExited))) {
       handles.stream().filter(handle -> !Processes.hasExited(handle)).forEach(handle -> {
         say("process " + handle.pid() + " did not exit within " + limit.toSeconds() + " s: killing it");
         handle.destroyForcibly();
       });
-      SystemTime.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited));
+      Polling.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited));
     }
   }
 
@@ -152,7 +152,7 @@ public final class Executor {
     if (!ControlGroups.isUnified()) {
       return;
     }
-    SystemTime.await(START_MAX, PAUSE, () -> !isRunning(node) || Processes.init(layout, node).isPresent());
+    Polling.await(START_MAX, PAUSE, () -> !isRunning(node) || Processes.init(layout, node).isPresent());
     var pid = Processes.find(layout, node);
     if (pid.isPresent()) {
       ControlGroups.moveAside(layout.name(node), pid.getAsLong());

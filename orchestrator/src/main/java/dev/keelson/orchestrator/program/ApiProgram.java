@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;

@@ -9,6 +9,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.informer.InformerPool;

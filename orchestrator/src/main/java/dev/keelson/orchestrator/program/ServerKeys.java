@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.gotext.Causes;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.program.certs.ExpiryWarnings;

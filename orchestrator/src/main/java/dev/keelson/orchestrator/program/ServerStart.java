@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;

@@ -1,8 +1,8 @@
 package dev.keelson.raft.leadership;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.OptionalLong;

@@ -1,9 +1,9 @@
 package dev.keelson.raft.leadership;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.keelson.raft.membership;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.wire.Links;
 import dev.keelson.raft.wire.PeerListener;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package dev.keelson.raft.membership;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.wire.Links;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Member;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package dev.keelson.raft.proposal;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.WriteFigures;
 import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.Time;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.keelson.raft.proposal;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.leadership.Deadline;
@@ -8,7 +9,6 @@ import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.loop.Inbox;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.wire.Links;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 
 /**

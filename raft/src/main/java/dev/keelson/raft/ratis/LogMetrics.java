@@ -1,9 +1,9 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
-import dev.keelson.store.loop.SystemTime;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class LogMetrics extends MetricRegistries {
 
   private final Map<MetricRegistryInfo, Registry> registries = new ConcurrentHashMap<>();
   private final Map<String, Timings> syncs = new ConcurrentHashMap<>();
-  private final Time time = new SystemTime();
+  private final Time time = SystemTime.CLOCK;
 
   /** The log syncs of one member of this process. */
   static Histogram syncs(String ratisMember) {

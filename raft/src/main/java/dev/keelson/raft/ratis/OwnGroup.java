@@ -1,11 +1,11 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.leadership.LeaderTransfer;
 import dev.keelson.raft.membership.Configuration;
 import dev.keelson.raft.membership.MembershipReconciler;
 import dev.keelson.raft.wire.Method;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;

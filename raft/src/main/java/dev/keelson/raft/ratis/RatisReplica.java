@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.PeerFigures;
@@ -19,7 +20,6 @@ import dev.keelson.raft.wire.PeerListener;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.CommandCodec;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
@@ -23,7 +24,6 @@ import dev.keelson.raft.read.LeaderQuestions;
 import dev.keelson.raft.read.ReadIndexQueue;
 import dev.keelson.raft.wire.NettyLoop;
 import dev.keelson.store.command.LogPosition;
-import dev.keelson.store.loop.Time;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;

@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.membership.BlankMemberCheck;
@@ -11,7 +12,6 @@ import dev.keelson.raft.wire.Method;
 import dev.keelson.raft.wire.NettyLoop;
 import dev.keelson.raft.wire.Payload;
 import dev.keelson.raft.wire.PeerListener;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Member;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.keelson.raft.read;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
@@ -8,7 +9,6 @@ import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.loop.Inbox;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

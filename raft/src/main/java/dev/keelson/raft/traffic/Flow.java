@@ -1,7 +1,7 @@
 package dev.keelson.raft.traffic;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.AppendFigures;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

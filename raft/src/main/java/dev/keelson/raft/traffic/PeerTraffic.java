@@ -1,8 +1,8 @@
 package dev.keelson.raft.traffic;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.meter.Timings;
 import dev.keelson.raft.PeerFigures;
-import dev.keelson.store.loop.Time;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package dev.keelson.raft.wire;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.traffic.PeerTraffic;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.keelson.raft.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.apply.ApplierGate;
 import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.proposal.ProposalBook;
@@ -13,7 +14,6 @@ import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.command.Submission;
-import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.model.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -90,7 +90,7 @@ final class LogKeeperTransferTest {
   void nothing_more_is_applied_before_it_is_known_that_the_state_was_replaced() throws Exception {
     List<String> order = new CopyOnWriteArrayList<>();
     var applier = new EntryApplier(
-        gate, new ProposalBook(new SplittableRandom(1), new SystemTime()), SELF, (_, _) -> order.add("applied"));
+        gate, new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK), SELF, (_, _) -> order.add("applied"));
     Thread applying = new Thread(() -> applier.skip(POSITION));
     reported = () -> {
       applying.start();
@@ -157,7 +157,7 @@ final class LogKeeperTransferTest {
   }
 
   private static Links links(NettyLoop loop, int leaderPort) {
-    return new Links(loop, new SystemTime(), 0xc1, SELF,
+    return new Links(loop, SystemTime.CLOCK, 0xc1, SELF,
         Map.of(LEADER, List.of("http://127.0.0.1:" + leaderPort)), new Dialer(loop, 1 << 20, Optional.empty()),
         Duration.ofSeconds(20));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.ReservedPorts;
 import dev.keelson.raft.ratis.Await;
 import dev.keelson.raft.traffic.PeerTraffic;
@@ -13,7 +14,6 @@ import dev.keelson.raft.wire.Method;
 import dev.keelson.raft.wire.NettyLoop;
 import dev.keelson.raft.wire.Payload;
 import dev.keelson.raft.wire.PeerListener;
-import dev.keelson.store.loop.SystemTime;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +87,7 @@ final class BlankMemberCheckTest {
 
   /** @param callTimeout after which a question without an answer is asked again */
   private CompletableFuture<Void> ask(Duration callTimeout) {
-    Links way = new Links(loop, new SystemTime(), 1, 1, Map.of(2L, List.of("http://127.0.0.1:" + address.getPort())),
+    Links way = new Links(loop, SystemTime.CLOCK, 1, 1, Map.of(2L, List.of("http://127.0.0.1:" + address.getPort())),
         new Dialer(loop, 1 << 20, Optional.empty()), callTimeout);
     links = Optional.of(way);
     loop.post(() -> sweep(way));

@@ -3,13 +3,13 @@ package dev.keelson.raft.proposal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.model.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,12 +25,12 @@ final class LogWriterTest {
   private static final long TERM = 5;
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final TestLoop still = new TestLoop(new SystemTime());
+  private final TestLoop still = new TestLoop(SystemTime.CLOCK);
   private final Leadership leadership = new Leadership(
-      still.loop(), new SystemTime(), () -> new MemberRole.Leading(TERM), _ -> true, new NoListener(),
+      still.loop(), SystemTime.CLOCK, () -> new MemberRole.Leading(TERM), _ -> true, new NoListener(),
       Duration.ofSeconds(1));
-  private final ProposalBook book = new ProposalBook(new SplittableRandom(1), new SystemTime());
-  private final Proposer own = new Proposer(still.loop(), new SystemTime(), book, leadership,
+  private final ProposalBook book = new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK);
+  private final Proposer own = new Proposer(still.loop(), SystemTime.CLOCK, book, leadership,
       (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("a leader forwards nothing")), 1);
   private final LogWriter writer = new LogWriter(still.loop(), leadership, own, this::append, 1);
   private final List<Entry> entries = new ArrayList<>();

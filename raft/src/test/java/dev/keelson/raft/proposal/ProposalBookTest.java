@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.leadership.Deadline;
-import dev.keelson.store.loop.SystemTime;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ final class ProposalBookTest {
   /** Its client would be told that something was done which was not. */
   @Test
   void a_command_that_comes_back_from_the_log_as_another_one_is_noticed() {
-    var book = new ProposalBook(new SplittableRandom(1), new SystemTime());
+    var book = new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK);
     long id = book.open(COMMAND, Proposal.ANY_TERM, new Deadline(0, 0, 0)).orElseThrow().id();
     assertTrue(book.holds(id, new byte[] {9, 1, 2, 3, 9}, 1, 4));
     assertThrows(IllegalStateException.class, () -> book.holds(id, new byte[] {9, 1, 2, 4, 9}, 1, 4));

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.SystemTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 final class ProposerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final TestLoop still = new TestLoop(new SystemTime());
+  private final TestLoop still = new TestLoop(SystemTime.CLOCK);
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Following(5, 2));
   private final Leadership leadership =
-      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
-  private final ProposalBook book = new ProposalBook(new SplittableRandom(1), new SystemTime());
+      new Leadership(still.loop(), SystemTime.CLOCK, truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
+  private final ProposalBook book = new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK);
   private final List<Sent> sent = new CopyOnWriteArrayList<>();
   private final Proposer proposer =
-      new Proposer(still.loop(), new SystemTime(), book, leadership, this::forward, 1);
+      new Proposer(still.loop(), SystemTime.CLOCK, book, leadership, this::forward, 1);
 
   private record Sent(Chunk chunk, CompletableFuture<Chunk.Answer> answer) {}
 

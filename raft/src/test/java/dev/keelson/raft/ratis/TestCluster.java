@@ -2,6 +2,7 @@ package dev.keelson.raft.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.ReplicaDependencies;
@@ -9,7 +10,6 @@ import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReservedPorts;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
@@ -112,7 +112,7 @@ final class TestCluster implements AutoCloseable {
         PeerPages.NONE,
         Optional.empty());
     RatisReplica replica = RatisReplica.open(
-        settings(id, start), dependencies, new SystemTime(), new SplittableRandom(id * 1_000 + starts++), network);
+        settings(id, start), dependencies, SystemTime.CLOCK, new SplittableRandom(id * 1_000 + starts++), network);
     replica.start();
     Running member = new Running(id, replica, applier);
     running.put(id, member);

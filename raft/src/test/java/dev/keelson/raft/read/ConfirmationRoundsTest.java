@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
-import dev.keelson.store.loop.SystemTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ final class ConfirmationRoundsTest {
   private final TestLoop still = new TestLoop(() -> 0); // so nothing is repeated
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Leading(TERM));
   private final Leadership leadership =
-      new Leadership(still.loop(), new SystemTime(), truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
+      new Leadership(still.loop(), SystemTime.CLOCK, truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
   private final FakeHeartbeats heartbeats = new FakeHeartbeats();
   private final ConfirmationRounds confirmationRounds = new ConfirmationRounds(still.loop(), leadership, heartbeats);
 

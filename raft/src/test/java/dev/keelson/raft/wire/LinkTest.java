@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.ReservedPorts;
 import dev.keelson.raft.traffic.PeerTraffic;
-import dev.keelson.store.loop.SystemTime;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -144,7 +144,7 @@ class LinkTest {
   void a_silent_connection_is_replaced_when_the_name_has_a_new_address() throws Exception {
     var old = InetAddress.ofLiteral("127.0.0.2");
     var current = new AtomicReference<>(old);
-    links = new Links(loop, new SystemTime(), CLUSTER, CALLER,
+    links = new Links(loop, SystemTime.CLOCK, CLUSTER, CALLER,
         Map.of(CALLED, List.of("http://member_2.test:" + address.getPort())),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty(), _ -> new InetAddress[] {current.get()}),
         Duration.ofSeconds(20));
@@ -165,7 +165,7 @@ class LinkTest {
   @Test
   void a_slow_name_server_does_not_stop_the_loop() throws Exception {
     var resolved = new CompletableFuture<InetAddress[]>();
-    links = new Links(loop, new SystemTime(), CLUSTER, CALLER,
+    links = new Links(loop, SystemTime.CLOCK, CLUSTER, CALLER,
         Map.of(CALLED, List.of("http://member.test:" + address.getPort())),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty(), _ -> resolved.join()), Duration.ofSeconds(20));
     echo();
@@ -185,7 +185,7 @@ class LinkTest {
 
   @Test
   void a_member_that_raft_names_is_reached_as_soon_as_somebody_says_where_it_is() throws Exception {
-    Links blank = new Links(loop, new SystemTime(), CLUSTER, CALLER, Map.of(),
+    Links blank = new Links(loop, SystemTime.CLOCK, CLUSTER, CALLER, Map.of(),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty()), Duration.ofSeconds(20));
     Link link = blank.toNamed(CALLED);
     failure(blank.call(CALLED, Method.ASK, new byte[1]));
@@ -401,7 +401,7 @@ class LinkTest {
   }
 
   private Links links(Duration callTimeout) {
-    return links(callTimeout, new SystemTime());
+    return links(callTimeout, SystemTime.CLOCK);
   }
 
   private Links links(Duration callTimeout, Time time) {

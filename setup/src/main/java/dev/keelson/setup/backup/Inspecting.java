@@ -1,6 +1,7 @@
 package dev.keelson.setup.backup;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.program.backup.BackupSource;
 import dev.keelson.orchestrator.program.backup.destination.BackupNames;
 import dev.keelson.orchestrator.program.backup.destination.BackupTarget;
@@ -9,7 +10,6 @@ import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
 import dev.keelson.orchestrator.program.backup.file.Manifest;
 import dev.keelson.orchestrator.program.backup.s3.S3Url;
-import dev.keelson.setup.status.SystemTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

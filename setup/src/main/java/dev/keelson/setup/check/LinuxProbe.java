@@ -5,6 +5,7 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.gotext.GoDialer;
 import dev.keelson.gotext.PortOwner;
 import dev.keelson.gotext.file.SearchPath;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import java.io.IOException;
 import java.lang.foreign.Arena;

@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import dev.keelson.agent.network.balancer.VirtualAddressCheck;
 import dev.keelson.gotext.HostName;
 import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.http.HostAddress;
 import dev.keelson.setup.check.LinuxProbe;
@@ -25,7 +26,7 @@ import java.util.Optional;
 final class LinuxHost extends LinuxProbe implements Host {
   private static final int DISCARD_PORT = 9;
 
-  private final long start = SystemTime.nanos();
+  private final long start = SystemTime.CLOCK.monotonicNanos();
 
   /** Java's own method also resolves the name, which fails or takes long without DNS. */
   @Override
@@ -81,7 +82,7 @@ final class LinuxHost extends LinuxProbe implements Host {
 
   @Override
   public Duration elapsed() {
-    return Duration.ofNanos(SystemTime.nanos() - start);
+    return Duration.ofNanos(SystemTime.CLOCK.monotonicNanos() - start);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.keelson.agent.node.join.Membership;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Kubeconfig;

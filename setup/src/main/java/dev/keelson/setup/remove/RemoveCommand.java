@@ -1,10 +1,10 @@
 package dev.keelson.setup.remove;
 
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
-import dev.keelson.setup.status.SystemTime;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Path;

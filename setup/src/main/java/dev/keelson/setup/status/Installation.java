@@ -5,6 +5,7 @@ import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.node.join.Membership;
 import dev.keelson.gotext.Product;
 import dev.keelson.gotext.TextFile;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;

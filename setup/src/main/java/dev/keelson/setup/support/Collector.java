@@ -2,11 +2,11 @@ package dev.keelson.setup.support;
 
 import dev.keelson.gotext.Causes;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.program.status.ServerView;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
-import dev.keelson.setup.status.SystemTime;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Files;

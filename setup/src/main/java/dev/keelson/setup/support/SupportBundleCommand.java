@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.gotext.UserError;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.orchestrator.program.Versions;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Installation;
-import dev.keelson.setup.status.SystemTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

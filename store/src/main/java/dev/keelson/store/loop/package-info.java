@@ -1,9 +1,8 @@
 /**
- * Runs many tasks on one thread, so that their state needs no locks; and the clocks.
+ * Runs many tasks on one thread, so that their state needs no locks.
  *
  * <p>Enter at {@link dev.keelson.store.loop.Loop}; {@link dev.keelson.store.loop.Inbox} passes frequent items to it.
- * Each loop owns its queue and its timers; state that its tasks use belongs to whoever posts them. {@link
- * dev.keelson.store.loop.SystemTime} is the only class that reads the machine's clock.
+ * Each loop owns its queue and its timers; state that its tasks use belongs to whoever posts them.
  *
  * <p>Must not know: what the tasks do.
  */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.keelson.gotext.time.SystemTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ class ThreadLoopTest {
 
   @Test
   void tasks_run_in_order_on_one_thread() throws Exception {
-    try (var loop = ThreadLoop.start("test", new SystemTime(), fault::complete)) {
+    try (var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete)) {
       var seen = new ArrayList<Integer>();
       var done = new CompletableFuture<List<Integer>>();
       for (int i = 0; i < 100; i++) {
@@ -35,7 +36,7 @@ class ThreadLoopTest {
 
   @Test
   void a_timer_runs_on_the_loop_and_a_cancelled_one_does_not() throws Exception {
-    try (var loop = ThreadLoop.start("test", new SystemTime(), fault::complete)) {
+    try (var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete)) {
       var done = new CompletableFuture<String>();
       loop.post(() -> {
         loop.after(Duration.ofMillis(1), () -> done.complete("cancelled")).cancel();
@@ -47,7 +48,7 @@ class ThreadLoopTest {
 
   @Test
   void a_task_that_throws_ends_the_loop_and_is_reported() throws Exception {
-    try (var loop = ThreadLoop.start("test", new SystemTime(), fault::complete)) {
+    try (var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete)) {
       var broken = new IllegalStateException("broken");
       loop.post(() -> {
         throw broken;
@@ -59,7 +60,7 @@ class ThreadLoopTest {
   @Test
   void what_was_posted_before_the_close_has_run_after_it_and_what_comes_later_never_does() {
     var seen = new ArrayList<String>();
-    var loop = ThreadLoop.start("test", new SystemTime(), fault::complete);
+    var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete);
     loop.post(() -> seen.add("before"));
     loop.close();
     loop.post(() -> seen.add("after"));
@@ -69,7 +70,7 @@ class ThreadLoopTest {
 
   @Test
   void a_loop_may_close_itself() throws Exception {
-    var loop = ThreadLoop.start("test", new SystemTime(), fault::complete);
+    var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete);
     var closed = new CompletableFuture<Void>();
     loop.post(() -> {
       loop.close();
@@ -80,7 +81,7 @@ class ThreadLoopTest {
 
   @Test
   void a_result_is_delivered_on_the_loop() throws Exception {
-    try (var loop = ThreadLoop.start("test", new SystemTime(), fault::complete)) {
+    try (var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete)) {
       var asked = new CompletableFuture<String>();
       var got = new CompletableFuture<String>();
       loop.deliver(asked, (answer, _) -> {
@@ -94,7 +95,7 @@ class ThreadLoopTest {
 
   @Test
   void who_is_not_the_loop_is_found_out() {
-    try (var loop = ThreadLoop.start("test", new SystemTime(), fault::complete)) {
+    try (var loop = ThreadLoop.start("test", SystemTime.CLOCK, fault::complete)) {
       assertThrows(AssertionError.class, loop::assertOwned);
     }
   }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.server.stream;
 
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -25,7 +26,7 @@ final class RuntimeInput extends OutputStream {
   private final Socket socket;
   /** The server's row in state 04, FIN-WAIT-1: closed, with data or the FIN not yet acknowledged. */
   private final Pattern closedRow;
-  private volatile long checkedAt = SystemTime.nanos() - CHECK_PERIOD_NANOS;
+  private volatile long checkedAt = SystemTime.CLOCK.monotonicNanos() - CHECK_PERIOD_NANOS;
   private volatile boolean serverClosed;
 
   RuntimeInput(Socket socket) {
@@ -48,10 +49,10 @@ final class RuntimeInput extends OutputStream {
 
   /** Only unread output can be lost, so the tables are not read while the client keeps up. */
   private boolean hasServerClosed() throws IOException {
-    if (!serverClosed && SystemTime.nanos() - checkedAt >= CHECK_PERIOD_NANOS
+    if (!serverClosed && SystemTime.CLOCK.monotonicNanos() - checkedAt >= CHECK_PERIOD_NANOS
         && socket.getInputStream().available() > 0) {
       serverClosed = SOCKET_TABLES.stream().anyMatch(this::hasClosedRow);
-      checkedAt = SystemTime.nanos();
+      checkedAt = SystemTime.CLOCK.monotonicNanos();
     }
     return serverClosed;
   }

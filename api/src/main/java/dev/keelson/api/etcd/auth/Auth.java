@@ -4,7 +4,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.config.AuthSettings;
 import dev.keelson.gotext.GoDuration;
-import dev.keelson.store.loop.WallTime;
+import dev.keelson.gotext.time.WallTime;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.auth;
 
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -17,7 +17,7 @@ final class OwnAddresses implements Predicate<InetAddress> {
 
   private record Listing(Set<InetAddress> addresses, long nanos) {}
 
-  private final SystemTime time = new SystemTime();
+  private final SystemTime time = SystemTime.CLOCK;
   private volatile @Nullable Listing last;
 
   @Override

@@ -1,12 +1,12 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.meter.Timings;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.command.Submission;
-import dev.keelson.store.loop.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

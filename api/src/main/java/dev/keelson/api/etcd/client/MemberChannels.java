@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.client;
 import dev.keelson.api.etcd.config.RemoteSettings;
 import dev.keelson.api.etcd.tls.ClientTls;
 import dev.keelson.gotext.Causes;
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -29,7 +29,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
   private final List<ManagedChannel> channels;
-  private final SystemTime time = new SystemTime();
+  private final SystemTime time = SystemTime.CLOCK;
   private final AtomicInteger turn = new AtomicInteger();
   private final AtomicLong reconnectedNanos = new AtomicLong(time.monotonicNanos());
 

@@ -1,9 +1,9 @@
 package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.answer.ServerVersion;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.io.IOException;

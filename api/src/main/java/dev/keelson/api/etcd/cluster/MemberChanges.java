@@ -2,11 +2,11 @@ package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.member.MemberIds;
+import dev.keelson.gotext.time.WallTime;
 import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.WallTime;
 import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.keelson.api.etcd.compaction;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -20,6 +20,7 @@ import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.health.HealthGrpc;
 import dev.keelson.api.proto.lock.LockGrpc;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.server.HttpServer;
 import dev.keelson.serving.http.server.HttpServerLimits;
@@ -28,7 +29,6 @@ import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.ProcessMetrics;
 import dev.keelson.serving.metrics.Registry;
-import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.loop.ThreadLoop;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -64,7 +64,7 @@ public final class GrpcProxy implements AutoCloseable {
 
   private final ProxyFlags flags;
   private final Closer parts = new Closer();
-  private final SystemTime time = new SystemTime();
+  private final SystemTime time = SystemTime.CLOCK;
   private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
   private final List<InetSocketAddress> addresses = new ArrayList<>();
 

@@ -1,11 +1,11 @@
 package dev.keelson.api.etcd.lease;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.lease.Lessor;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Lease;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.lease;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.Replica;
@@ -8,7 +9,6 @@ import dev.keelson.store.CommitListener;
 import dev.keelson.store.Store;
 import dev.keelson.store.lease.Lessor;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import dev.keelson.store.model.Lease;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.keelson.api.etcd.lease;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.lease.Lessor;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

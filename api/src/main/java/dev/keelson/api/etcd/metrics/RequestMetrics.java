@@ -1,11 +1,11 @@
 package dev.keelson.api.etcd.metrics;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.SystemTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /** The duration of reads and proposals on this member, by etcd's request types. Any thread. */
 public final class RequestMetrics {
-  private final SystemTime time = new SystemTime();
+  private final SystemTime time = SystemTime.CLOCK;
   private final Map<String, Timings> succeeded = new ConcurrentHashMap<>();
   private final Map<String, Timings> failed = new ConcurrentHashMap<>();
 

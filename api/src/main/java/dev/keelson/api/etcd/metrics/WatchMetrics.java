@@ -1,15 +1,15 @@
 package dev.keelson.api.etcd.metrics;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.meter.Timings;
 import dev.keelson.serving.metrics.Family;
-import dev.keelson.store.loop.SystemTime;
 import java.util.List;
 
 /** The time that the watch loop takes to encode and queue responses, under the names of etcd's send loop. */
 public final class WatchMetrics {
   private static final String PREFIX = "etcd_debugging_server_watch_send_loop_";
 
-  private final SystemTime time = new SystemTime();
+  private final SystemTime time = SystemTime.CLOCK;
   private final Timings batches = Timings.ofDisk();
   private final Timings perEvent = Timings.ofDisk();
   private final Timings control = Timings.ofDisk();

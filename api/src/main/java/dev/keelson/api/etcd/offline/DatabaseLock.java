@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.offline;
 
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -31,7 +31,7 @@ final class DatabaseLock implements AutoCloseable {
    * @param timeout zero waits indefinitely
    */
   static DatabaseLock take(Path file, Duration timeout) throws IOException {
-    var time = new SystemTime();
+    var time = SystemTime.CLOCK;
     long start = time.monotonicNanos();
     while (true) {
       var lock = tryTake(file); // opened anew each time, because the holder may replace the file

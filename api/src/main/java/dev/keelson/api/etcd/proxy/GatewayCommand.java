@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.proxy;
 
 import dev.keelson.discovery.Discovery;
 import dev.keelson.gotext.GoDuration;
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class GatewayCommand {
     }
     var pause = GoDuration.find(flags.getOrDefault("retry-delay", ""))
         .orElseThrow(() -> new Misused("--retry-delay must be a duration, such as 60s or 1m30s"));
-    var members = new Members(endpoints, pause, new SystemTime());
+    var members = new Members(endpoints, pause, SystemTime.CLOCK);
     int colon = listen.lastIndexOf(':');
     var address = new InetSocketAddress(listen.substring(0, colon), Integer.parseInt(listen.substring(colon + 1)));
     try (TcpProxy proxy = TcpProxy.open(address, members)) {

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.tls;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.serving.http.tls.TlsFailure;
-import dev.keelson.store.loop.Time;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

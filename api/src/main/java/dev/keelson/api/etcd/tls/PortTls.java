@@ -1,10 +1,10 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.serving.http.tls.Tls;
 import dev.keelson.serving.http.tls.TlsEngines;
-import dev.keelson.store.loop.SystemTime;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   private final TlsSettings settings;
   private final ContextFromFiles serving;
   private final ContextFromFiles calling;
-  private final HandshakeLog log = new HandshakeLog(new SystemTime());
+  private final HandshakeLog log = new HandshakeLog(SystemTime.CLOCK);
 
   private PortTls(TlsSettings settings, ContextFromFiles serving, ContextFromFiles calling) {
     this.settings = settings;

@@ -1,11 +1,11 @@
 package dev.keelson.api.etcd.tree;
 
 import dev.keelson.api.etcd.call.Reads;
+import dev.keelson.gotext.time.WallTime;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.Tree;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.loop.WallTime;
 import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeReply;

@@ -1,13 +1,13 @@
 package dev.keelson.api.etcd.tree;
 
+import dev.keelson.gotext.time.Time;
+import dev.keelson.gotext.time.WallTime;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.Tree;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
-import dev.keelson.store.loop.WallTime;
 import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreeReply;
 import java.time.Duration;

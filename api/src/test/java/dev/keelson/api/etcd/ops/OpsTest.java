@@ -15,6 +15,7 @@ import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.etcd.page.BrowserRules;
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.serving.grpc.Echo;
 import dev.keelson.serving.grpc.GrpcTestServer;
 import dev.keelson.serving.http.server.HttpServerLimits;
@@ -24,7 +25,6 @@ import dev.keelson.store.StoreSettings;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Submission;
-import dev.keelson.store.loop.SystemTime;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.watch.WatchHub;
 import dev.keelson.store.watch.WatchOrigin;
@@ -205,8 +205,8 @@ class OpsTest {
         new Headers(1, MEMBER, () -> 2),
         work);
     var services = List.of(Echo.unary());
-    var applier = new TimedApplier(store, new SystemTime(), work);
-    var version = new ClusterVersion(store, MEMBER, _ -> ClusterFormat.NEWEST, new SystemTime());
+    var applier = new TimedApplier(store, SystemTime.CLOCK, work);
+    var version = new ClusterVersion(store, MEMBER, _ -> ClusterFormat.NEWEST, SystemTime.CLOCK);
     var operations = new Operations(backend, applier, version, hub.counters(), services, true, 2L << 30);
     return kept(new GrpcTestServer(
         HttpServerLimits.DEFAULT, operations.calls(), operations.clientPages(Map.of(), PAGES), services.getFirst()));

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.proxy;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.store.loop.SystemTime;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +20,7 @@ final class TcpProxyTest {
     try (var down = new Socket(); var one = greeting("one"); var two = greeting("two")) {
       down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)); // nobody listens, nor can
       var members = new Members(List.of("127.0.0.1:" + one.getLocalPort(), "127.0.0.1:" + down.getLocalPort(),
-          "127.0.0.1:" + two.getLocalPort()), Duration.ofHours(1), new SystemTime());
+          "127.0.0.1:" + two.getLocalPort()), Duration.ofHours(1), SystemTime.CLOCK);
       try (var proxy = TcpProxy.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), members)) {
         Thread.ofVirtual().start(() -> {
           try {

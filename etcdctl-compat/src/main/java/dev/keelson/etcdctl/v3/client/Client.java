@@ -10,7 +10,7 @@ import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.http2.HeaderField;
 import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.etcdctl.time.Time;
+import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

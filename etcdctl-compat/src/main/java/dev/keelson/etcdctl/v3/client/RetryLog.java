@@ -3,6 +3,7 @@ package dev.keelson.etcdctl.v3.client;
 import dev.keelson.etcdctl.grpc.Status;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.gotext.GoQuote;
+import dev.keelson.gotext.time.SystemTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class RetryLog {
 
   /** By hand, because Java's formatters cost more than the rest of the command. */
   private String timestamp() {
-    var now = ZonedDateTime.ofInstant(terminal.time().now(), ZoneId.systemDefault());
+    var now = ZonedDateTime.ofInstant(SystemTime.CLOCK.instant(), ZoneId.systemDefault());
     var offset = now.getOffset().getTotalSeconds() / 60;
     var zone = offset == 0 ? "Z" : (offset < 0 ? "-" : "+") + two(Math.abs(offset) / 60) + two(Math.abs(offset) % 60);
     return now.getYear() + "-" + two(now.getMonthValue()) + "-" + two(now.getDayOfMonth()) + "T" + two(now.getHour())

@@ -5,9 +5,9 @@ import dev.keelson.api.proto.etcd.LeaseKeepAliveResponse;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.etcdctl.time.Time;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.Rpcs;
+import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.session;
 
 import dev.keelson.etcdctl.terminal.Terminal;
+import dev.keelson.gotext.time.SystemTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
@@ -16,7 +17,7 @@ public final class ServerLog {
   }
 
   public void say(char level, String from, String text) {
-    var now = ZonedDateTime.ofInstant(terminal.time().now(), ZoneId.systemDefault());
+    var now = ZonedDateTime.ofInstant(SystemTime.CLOCK.instant(), ZoneId.systemDefault());
     var stamp = now.getYear() + "-" + two(now.getMonthValue()) + "-" + two(now.getDayOfMonth()) + " "
         + two(now.getHour()) + ":" + two(now.getMinute()) + ":" + two(now.getSecond()) + "."
         + String.valueOf(1_000_000 + now.getNano() / 1_000).substring(1);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.etcdctl.time.SystemTime;
 import dev.keelson.etcdctl.tls.TlsFiles;
+import dev.keelson.gotext.time.SystemTime;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class HttpCallerTest {
   @Test
   void a_server_that_does_not_shake_hands_is_given_up() throws Exception {
-    var timeout = new RequestTimeouts(Duration.ofMillis(200), Deadline.never(new SystemTime()));
+    var timeout = new RequestTimeouts(Duration.ofMillis(200), Deadline.never(SystemTime.CLOCK));
     try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var url = "https://127.0.0.1:" + silent.getLocalPort();
       var endpoint = Endpoint.parse(url);

@@ -7,11 +7,11 @@ import dev.keelson.etcdctl.grpc.MessageLimits;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.etcdctl.time.SystemTime;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.ClientSettings;
 import dev.keelson.etcdctl.v3.client.RetryLog;
 import dev.keelson.etcdctl.v3.client.Security;
+import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class LeaseKeeperTest {
 
   @Test
   void a_lease_that_nobody_could_renew_has_ended() throws IOException {
-    var time = new SystemTime();
+    var time = SystemTime.CLOCK;
     var terminal = new Terminal(new ByteArrayInputStream(new byte[0]), new Output(new ByteArrayOutputStream()),
         new Output(new ByteArrayOutputStream()), Map.of(), time);
     try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

@@ -9,8 +9,8 @@ import dev.keelson.orchestrator.flow.FlowReports;
 import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.flow.FlowSettings;
 import dev.keelson.orchestrator.flow.Pacer;
-import dev.keelson.orchestrator.flow.SystemTime;
 import dev.keelson.orchestrator.flow.Ticket;
+import dev.keelson.orchestrator.flow.TimerThread;
 import dev.keelson.orchestrator.flow.Verdict;
 import dev.keelson.orchestrator.flow.WatchStart;
 import dev.keelson.orchestrator.flow.Work;
@@ -45,7 +45,7 @@ final class FlowControl {
 
   private final FlowSettings settings;
   private final FlowSchemas schemas = new FlowSchemas();
-  private final SystemTime time;
+  private final TimerThread time;
   private final Dispatcher dispatcher;
   private final Pacer pacer;
   private final InFlight inFlight;
@@ -55,7 +55,7 @@ final class FlowControl {
   /** Returns when the stored schemas and levels are in effect. */
   FlowControl(FlowSettings settings, ResourceCatalog catalog, Closer parts) {
     this.settings = settings;
-    this.time = parts.add(new SystemTime());
+    this.time = parts.add(new TimerThread());
     this.dispatcher = new Dispatcher(settings.seats(), time);
     this.pacer = new Pacer(Runtime.getRuntime().availableProcessors(), time);
     this.inFlight = new InFlight(settings.readsMax(), settings.writesMax());

@@ -1,11 +1,11 @@
 package dev.keelson.raft.ratis.rpc;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.read.Heartbeats;
 import dev.keelson.raft.traffic.AppendTraffic;
 import dev.keelson.raft.wire.Link;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

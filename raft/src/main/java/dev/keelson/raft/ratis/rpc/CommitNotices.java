@@ -1,7 +1,7 @@
 package dev.keelson.raft.ratis.rpc;
 
+import dev.keelson.gotext.time.Time;
 import dev.keelson.store.loop.Loop;
-import dev.keelson.store.loop.Time;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

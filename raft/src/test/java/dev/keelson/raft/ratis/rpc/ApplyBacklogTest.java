@@ -3,9 +3,9 @@ package dev.keelson.raft.ratis.rpc;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.gotext.time.SystemTime;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.read.AppliedIndex;
-import dev.keelson.store.loop.SystemTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ApplyBacklogTest {
   private static final long MOST = ApplyBacklog.BYTES_MAX;
 
-  private final TestLoop loop = new TestLoop(new SystemTime());
+  private final TestLoop loop = new TestLoop(SystemTime.CLOCK);
   private final AppliedIndex applied = new AppliedIndex();
   private final AtomicLong committed = new AtomicLong(100);
   private final ApplyBacklog backlog = new ApplyBacklog(loop.loop(), applied);

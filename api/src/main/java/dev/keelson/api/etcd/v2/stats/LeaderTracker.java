@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.v2.stats;
 
+import dev.keelson.gotext.time.Time;
+import dev.keelson.gotext.time.WallTime;
 import dev.keelson.raft.LeadershipListener;
-import dev.keelson.store.loop.Time;
-import dev.keelson.store.loop.WallTime;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 

@@ -1,4 +1,4 @@
-package dev.keelson.store.loop;
+package dev.keelson.gotext.time;
 
 /** The wall clock. It may jump, so it is only for times that people or other machines read. */
 @FunctionalInterface

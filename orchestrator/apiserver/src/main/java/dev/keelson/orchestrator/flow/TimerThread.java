@@ -1,22 +1,23 @@
 package dev.keelson.orchestrator.flow;
 
+import dev.keelson.gotext.time.SystemTime;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The real clock. Its thread starts with the first task. */
-public final class SystemTime implements Time, AutoCloseable {
-  private final long origin = System.nanoTime();
+/** A timer on the system's clock. Its thread starts with the first task. */
+public final class TimerThread implements Time, AutoCloseable {
+  private final long origin = SystemTime.CLOCK.monotonicNanos();
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
       1, Thread.ofPlatform().daemon().name("flow control").factory(), new ThreadPoolExecutor.DiscardPolicy());
 
-  public SystemTime() {
+  public TimerThread() {
     timer.setRemoveOnCancelPolicy(true);
   }
 
   @Override
   public long nanos() {
-    return System.nanoTime() - origin;
+    return SystemTime.CLOCK.monotonicNanos() - origin;
   }
 
   @Override

@@ -1,22 +1,18 @@
 package dev.keelson.localcluster.machine;
 
+import dev.keelson.gotext.time.SystemTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
-/** The machine's clock. Nothing else in this module reads it. */
-public final class SystemTime {
-  private SystemTime() {}
-
-  public static Instant now() {
-    return Instant.now();
-  }
+/** Waits for conditions that send no notification. */
+public final class Polling {
+  private Polling() {}
 
   /** Polls a condition; false if it does not hold within the limit. */
   public static boolean await(Duration limit, Duration pause, BooleanSupplier condition) {
-    long start = System.nanoTime();
+    long start = SystemTime.CLOCK.monotonicNanos();
     while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > limit.toNanos()) {
+      if (SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos()) {
         return false;
       }
       try {
