@@ -15,7 +15,7 @@
   </licenses>
 
   <modules>
-    <module>gotext</module>
+    <module>base</module>
     <module>store/meter</module>
     <module>store/seeds</module>
     <module>store</module>
@@ -144,7 +144,7 @@
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>
-        <artifactId>keelson-gotext</artifactId>
+        <artifactId>keelson-base</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

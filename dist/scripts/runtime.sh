@@ -19,7 +19,7 @@ chmod -R u+w "$runtime"
 rm -f "$runtime/lib/security/cacerts"
 security=$runtime/conf/security/java.security
 providers=$(grep -c '^security\.provider\.[0-9]*=' "$security")
-echo "security.provider.$((providers + 1))=dev.keelson.gotext.SystemRoots" >>"$security"
+echo "security.provider.$((providers + 1))=dev.keelson.base.SystemRoots" >>"$security"
 
 # Archives of the JDK's own classes, for starts without an AOT cache. They hold no machine code. The programs in bin/ use
 # compact object headers; the hub of a local cluster does not.

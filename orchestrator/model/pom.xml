@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-gotext</artifactId>
+      <artifactId>keelson-base</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.selector.FieldSelector;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.value.CronSchedule;

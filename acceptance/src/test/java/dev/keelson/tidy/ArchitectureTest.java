@@ -18,7 +18,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.net.URL;
 import java.net.URLConnection;
 import java.nio.file.CopyOption;
@@ -58,9 +58,9 @@ final class ArchitectureTest {
       "quota", "release", "rules", "schema", "selector", "status", "user", "value", "volume", "zpages");
 
   @ArchTest
-  static final ArchRule gotext_depends_on_nothing = noClasses()
-      .that().resideInAPackage("dev.keelson.gotext..")
-      .should().dependOnClassesThat().resideOutsideOfPackages("dev.keelson.gotext..", "java..", "org.jspecify..");
+  static final ArchRule base_depends_on_nothing = noClasses()
+      .that().resideInAPackage("dev.keelson.base..")
+      .should().dependOnClassesThat().resideOutsideOfPackages("dev.keelson.base..", "java..", "org.jspecify..");
 
   @ArchTest
   static final ArchRule discovery_depends_on_nothing = noClasses()
@@ -115,7 +115,7 @@ final class ArchitectureTest {
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(resideInAnyPackage(
           "dev.keelson.agent..", "dev.keelson.serving.accept..", "dev.keelson.serving.http.tls..",
           "dev.keelson.serving.http", "dev.keelson.serving.http.client..",
-          "dev.keelson.api.proto.health..", "dev.keelson.gotext..", "dev.keelson.serving.metrics..",
+          "dev.keelson.api.proto.health..", "dev.keelson.base..", "dev.keelson.serving.metrics..",
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
           "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release..",
@@ -262,7 +262,7 @@ final class ArchitectureTest {
       .that().resideInAPackage("dev.keelson.etcdctl..")
       .should().dependOnClassesThat(resideInAPackage("dev.keelson..")
           .and(not(resideInAPackage("dev.keelson.etcdctl..")))
-          .and(not(resideInAnyPackage("dev.keelson.api.proto..", "dev.keelson.gotext..", "dev.keelson.discovery.."))));
+          .and(not(resideInAnyPackage("dev.keelson.api.proto..", "dev.keelson.base..", "dev.keelson.discovery.."))));
 
   @ArchTest
   static final ArchRule etcdctl_v2_does_not_depend_on_v3 = noClasses()

@@ -1,7 +1,7 @@
 package dev.keelson.bench;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.bench.kube.FleetBench;
-import dev.keelson.gotext.time.SystemTime;
 import java.nio.file.Path;
 import java.util.List;
 

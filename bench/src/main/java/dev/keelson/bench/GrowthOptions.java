@@ -1,5 +1,6 @@
 package dev.keelson.bench;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.bench.growth.GrowthBench;
 import dev.keelson.bench.growth.GrowthBench.Part;
 import dev.keelson.bench.growth.GrowthBench.Sizes;
@@ -7,7 +8,6 @@ import dev.keelson.bench.growth.Step;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.report.Comparison;
 import dev.keelson.bench.report.Report;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.keelson.bench;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.bench.kube.KubeBench;
 import dev.keelson.bench.kube.KubeBench.Choice;
 import dev.keelson.bench.kube.KubeBench.Part;
 import dev.keelson.bench.measure.Window;
-import dev.keelson.gotext.time.SystemTime;
 import java.time.Duration;
 import java.util.List;
 

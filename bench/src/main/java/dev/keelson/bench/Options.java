@@ -1,5 +1,7 @@
 package dev.keelson.bench;
 
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.contest.ColdStores;
 import dev.keelson.bench.contest.Contest;
 import dev.keelson.bench.contest.EtcdctlStarts;
@@ -18,8 +20,6 @@ import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.report.Page;
 import dev.keelson.bench.report.Report;
-import dev.keelson.gotext.time.SystemTime;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.keelson.bench;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.Window;
@@ -7,7 +8,6 @@ import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.profile.ProfileBench;
 import dev.keelson.bench.report.Table;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

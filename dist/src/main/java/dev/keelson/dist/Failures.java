@@ -2,8 +2,8 @@ package dev.keelson.dist;
 
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.member.DirectoryException;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;

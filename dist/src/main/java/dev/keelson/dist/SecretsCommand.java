@@ -2,8 +2,8 @@ package dev.keelson.dist;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.localcluster.DirectoryOption;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;

@@ -2,7 +2,7 @@ package dev.keelson.dist;
 
 import dev.keelson.api.etcd.config.ConfigException;
 import dev.keelson.api.etcd.config.FlagNames;
-import dev.keelson.gotext.Spelling;
+import dev.keelson.base.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.keelson.dist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,11 +2,11 @@ package dev.keelson.etcdutl;
 
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.offline.Copy;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;

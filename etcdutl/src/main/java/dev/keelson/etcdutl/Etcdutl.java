@@ -1,6 +1,7 @@
 package dev.keelson.etcdutl;
 
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.CommandLineReader;
 import dev.keelson.etcdctl.command.CommandPath;
@@ -11,7 +12,6 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Started;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v3.session.GlobalFlags;
-import dev.keelson.gotext.GoQuote;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

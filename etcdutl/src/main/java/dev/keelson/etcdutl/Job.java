@@ -1,9 +1,9 @@
 package dev.keelson.etcdutl;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.time.SystemTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.keelson.raft;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.store.loop.Loop;
 import dev.keelson.store.loop.ThreadLoop;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.keelson.acceptance.golden;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v2.V2Program;
 import dev.keelson.etcdctl.v3.V3Program;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -48,7 +48,7 @@ public final class Packages {
     new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(LIMIT_MINUTES)).succeeds("""
         deb='%s' version=%s; cd '%s'
         dpkg-deb --raw-extract "$deb" earlier
-        mv earlier/usr/lib/keelson/lib/keelson-gotext-{*,$version}.jar
+        mv earlier/usr/lib/keelson/lib/keelson-base-{*,$version}.jar
         sed -i "s/^Version: .*/Version: $version/" earlier/DEBIAN/control
         rm earlier/DEBIAN/md5sums
         dpkg-deb -Znone --build earlier %s

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.acceptance.cluster.OutOfTime;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.ServerProcess;
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import dev.keelson.agent.node.join.Joining;
 import dev.keelson.agent.node.join.Membership;
 import dev.keelson.agent.node.join.ServingCertificate;
 import dev.keelson.agent.node.join.ServingCertificate.Requests;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;

@@ -2,7 +2,7 @@ package dev.keelson.acceptance.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;

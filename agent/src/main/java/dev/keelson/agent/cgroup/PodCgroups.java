@@ -2,7 +2,7 @@ package dev.keelson.agent.cgroup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.value.Quantity;

@@ -6,7 +6,7 @@ import dev.keelson.agent.csi.proto.NodeServiceCapability.RPC;
 import dev.keelson.agent.grpc.UnixChannel;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.plugin.Plugin;
-import dev.keelson.gotext.GoRpcError;
+import dev.keelson.base.GoRpcError;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.device;
 
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.keelson.agent.device.proto.NodeUnprepareResourcesRequest;
 import dev.keelson.agent.grpc.UnixChannel;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.agent.plugin.PluginHandler;
-import dev.keelson.gotext.GoRpcError;
+import dev.keelson.base.GoRpcError;
 import dev.keelson.orchestrator.client.ApiClient;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;

@@ -1,9 +1,9 @@
 package dev.keelson.agent.eviction;
 
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

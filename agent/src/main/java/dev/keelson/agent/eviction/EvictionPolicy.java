@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.grpc;
 
 import dev.keelson.agent.node.readiness.Worker;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -15,7 +15,7 @@ import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.pod.spec.ContainerSpec;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.client.event.EventType;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.agent.pod.ImageName;
-import dev.keelson.gotext.GoRpcError;
+import dev.keelson.base.GoRpcError;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

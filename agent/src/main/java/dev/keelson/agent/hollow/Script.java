@@ -2,7 +2,7 @@ package dev.keelson.agent.hollow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.ImageName;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.linux;
 
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;

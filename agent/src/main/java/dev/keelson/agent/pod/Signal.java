@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.spec.PodSpec;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

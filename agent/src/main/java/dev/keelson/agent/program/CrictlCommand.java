@@ -10,7 +10,7 @@ import dev.keelson.agent.program.crictl.PsCommand;
 import dev.keelson.agent.program.crictl.RuntimeCommand;
 import dev.keelson.agent.program.crictl.Terminal;
 import dev.keelson.agent.program.crictl.VersionCommand;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;

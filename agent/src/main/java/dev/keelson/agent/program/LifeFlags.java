@@ -1,8 +1,8 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.node.join.ServingCertificate.Requests;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.flag.DurationConverter.Period;
 import java.net.InetAddress;

@@ -71,7 +71,7 @@ import dev.keelson.agent.server.StatsProvider;
 import dev.keelson.agent.volume.VolumeMetrics;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.local.LocalVolumes;
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.ObjectKey;

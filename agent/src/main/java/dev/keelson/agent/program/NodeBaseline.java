@@ -15,7 +15,7 @@ import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.plugin.PodsMount;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.gc.LogLinks;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.file.Files;

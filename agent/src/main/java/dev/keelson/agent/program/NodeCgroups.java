@@ -10,7 +10,7 @@ import dev.keelson.agent.node.machine.Reserve;
 import dev.keelson.agent.runtime.RuntimeCgroupDriver;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.node.Taint;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.ArrayList;
 import java.util.List;

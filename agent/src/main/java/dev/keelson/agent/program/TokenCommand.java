@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;

@@ -2,7 +2,7 @@ package dev.keelson.agent.stats;
 
 import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.Footprint;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;

@@ -10,7 +10,7 @@ import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.baseline.Baseline;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

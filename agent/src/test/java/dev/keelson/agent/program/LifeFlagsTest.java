@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.agent.program.LifeFlags.GracePeriods;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.agent.eviction.EvictionFlags;
 import dev.keelson.agent.eviction.EvictionPolicy;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

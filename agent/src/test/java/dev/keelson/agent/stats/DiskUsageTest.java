@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.runtime.gc.FakeRuntimeContents;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

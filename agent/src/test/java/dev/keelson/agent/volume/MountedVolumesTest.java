@@ -15,7 +15,7 @@ import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.http.server.ListenAddress;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.StopSignal;

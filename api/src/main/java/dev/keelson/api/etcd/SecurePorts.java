@@ -7,7 +7,7 @@ import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.TlsSettings;
 import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.tls.PortTls;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

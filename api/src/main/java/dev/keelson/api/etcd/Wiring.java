@@ -51,7 +51,7 @@ import dev.keelson.api.etcd.v2.auth.AuthTree;
 import dev.keelson.api.etcd.v2.members.MembersForPeers;
 import dev.keelson.api.etcd.v2.stats.LeaderTracker;
 import dev.keelson.api.etcd.v2.stats.StatsPages;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicaDependencies;

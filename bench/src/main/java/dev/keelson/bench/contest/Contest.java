@@ -1,12 +1,12 @@
 package dev.keelson.bench.contest;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.ProcReading;
 import dev.keelson.bench.report.Comparison;
 import dev.keelson.bench.report.Page;
 import dev.keelson.bench.report.Report;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

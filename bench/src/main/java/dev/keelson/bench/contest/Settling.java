@@ -1,10 +1,10 @@
 package dev.keelson.bench.contest;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
-import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package dev.keelson.bench.growth;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.kube.ApiLoads;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Target;
@@ -9,7 +10,6 @@ import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.peer.Programs;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.keelson.bench.kube;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.kube.KubeBench.Choice;
 import dev.keelson.bench.measure.Outcome;
@@ -8,7 +9,6 @@ import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.report.Table;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

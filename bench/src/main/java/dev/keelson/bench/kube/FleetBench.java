@@ -1,12 +1,12 @@
 package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Work;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.HollowNodes;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.report.Table;
-import dev.keelson.gotext.time.Time;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;

@@ -1,10 +1,10 @@
 package dev.keelson.bench.kube;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.kube.KubeBench.Choice;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.peer.KubeCluster;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.keelson.bench.kube;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Target;
@@ -8,7 +9,6 @@ import dev.keelson.bench.measure.Workload;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.wire.HttpConnections;
 import dev.keelson.bench.wire.HttpListener;
-import dev.keelson.gotext.time.Time;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

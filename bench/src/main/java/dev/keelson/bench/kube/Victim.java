@@ -1,8 +1,8 @@
 package dev.keelson.bench.kube;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.wire.HttpListener;
-import dev.keelson.gotext.time.Time;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

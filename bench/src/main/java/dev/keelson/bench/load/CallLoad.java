@@ -1,12 +1,12 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.wire.Connections;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,7 +1,7 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Tally;
-import dev.keelson.gotext.time.Time;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

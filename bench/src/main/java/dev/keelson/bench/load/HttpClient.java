@@ -1,8 +1,8 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.wire.HttpListener;
-import dev.keelson.gotext.time.Time;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 

@@ -1,9 +1,9 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Tally;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.PutTemplate;
-import dev.keelson.gotext.time.Time;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -1,10 +1,10 @@
 package dev.keelson.bench.load;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.wire.Connections;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.PutTemplate;
-import dev.keelson.gotext.time.Time;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -1,8 +1,8 @@
 package dev.keelson.bench.measure;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.wire.Connections;
 import dev.keelson.bench.wire.TlsFiles;
-import dev.keelson.gotext.time.Time;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.keelson.bench.peer;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Usage;
 import dev.keelson.bench.wire.TlsFiles;
-import dev.keelson.gotext.time.Time;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.keelson.bench.peer;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Target;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

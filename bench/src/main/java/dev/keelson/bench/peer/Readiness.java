@@ -1,6 +1,6 @@
 package dev.keelson.bench.peer;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

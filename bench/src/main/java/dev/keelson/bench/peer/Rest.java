@@ -1,7 +1,7 @@
 package dev.keelson.bench.peer;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Window;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

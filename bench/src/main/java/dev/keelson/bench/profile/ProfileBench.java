@@ -1,5 +1,6 @@
 package dev.keelson.bench.profile;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.kube.ApiLoads;
 import dev.keelson.bench.kube.FleetBench;
@@ -14,7 +15,6 @@ import dev.keelson.bench.peer.KubeApiserver;
 import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.report.Table;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.keelson.bench.proxy;
 import dev.keelson.agent.network.dns.ClusterDns;
 import dev.keelson.agent.network.dns.RecordFeed;
 import dev.keelson.agent.network.service.ServiceBook;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;

@@ -2,7 +2,7 @@ package dev.keelson.bench.proxy;
 
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.proxy.nftables.Rules;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.util.Arrays;
 import java.util.Locale;
 

@@ -3,7 +3,7 @@ package dev.keelson.dist.addons;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.client.https.HttpsTransport;

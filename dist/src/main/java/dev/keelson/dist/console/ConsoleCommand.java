@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.base.GoDialer;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.dist.addons.ClusterOptions;
-import dev.keelson.gotext.GoDialer;
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;

@@ -2,8 +2,8 @@ package dev.keelson.dist.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.PrintWriter;

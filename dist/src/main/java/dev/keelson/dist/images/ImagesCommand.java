@@ -1,6 +1,6 @@
 package dev.keelson.dist.images;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;

@@ -1,6 +1,6 @@
 package dev.keelson.dist.images;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.DirectoryOption;
 import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.localcluster.images.ImageTarget;

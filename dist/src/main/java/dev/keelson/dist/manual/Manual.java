@@ -1,7 +1,7 @@
 package dev.keelson.dist.manual;
 
+import dev.keelson.base.Product;
 import dev.keelson.dist.Main;
-import dev.keelson.gotext.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

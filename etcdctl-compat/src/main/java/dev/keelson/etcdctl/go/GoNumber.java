@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.go;
 
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.GoSyntaxException;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.GoSyntaxException;
 import java.math.BigInteger;
 
 /** Parses numbers and booleans like Go's {@code strconv}. */

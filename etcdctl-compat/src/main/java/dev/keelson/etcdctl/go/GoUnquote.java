@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.go;
 
-import dev.keelson.gotext.Octets;
+import dev.keelson.base.Octets;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

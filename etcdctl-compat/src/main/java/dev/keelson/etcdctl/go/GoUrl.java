@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.go;
 
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.GoSyntaxException;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.GoSyntaxException;
 
 /** Parses a URL like Go's {@code url.Parse}, as far as etcd's clients use it. */
 public record GoUrl(String scheme, String authority, String path) {

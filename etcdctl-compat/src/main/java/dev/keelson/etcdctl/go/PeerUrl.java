@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.go;
 
-import dev.keelson.gotext.GoSyntaxException;
+import dev.keelson.base.GoSyntaxException;
 import java.util.Set;
 
 /** Checks a peer URL like etcd. */

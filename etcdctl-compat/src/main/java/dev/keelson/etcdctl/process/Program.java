@@ -1,8 +1,8 @@
 package dev.keelson.etcdctl.process;
 
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.GoQuote;
 import java.io.File;
 import java.io.IOException;
 import java.util.LinkedHashMap;

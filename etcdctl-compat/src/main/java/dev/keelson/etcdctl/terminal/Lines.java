@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.terminal;
 
-import dev.keelson.gotext.Octets;
+import dev.keelson.base.Octets;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

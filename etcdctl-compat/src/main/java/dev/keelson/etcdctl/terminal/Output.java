@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.terminal;
 
-import dev.keelson.gotext.Octets;
+import dev.keelson.base.Octets;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.terminal;
 
-import dev.keelson.gotext.time.SystemTime;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.time.Time;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.time;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import java.time.Duration;
 
 /** The moment by which something has to be done. */

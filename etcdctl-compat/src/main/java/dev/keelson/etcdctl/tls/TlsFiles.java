@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.tls;
 
-import dev.keelson.gotext.PemText;
+import dev.keelson.base.PemText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

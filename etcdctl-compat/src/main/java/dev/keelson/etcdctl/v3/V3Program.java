@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.v3;
 
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.CommandLineReader;
 import dev.keelson.etcdctl.command.CommandPath;
@@ -11,7 +12,6 @@ import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v3.client.HeadStart;
 import dev.keelson.etcdctl.v3.session.GlobalFlags;
 import dev.keelson.etcdctl.v3.session.Session;
-import dev.keelson.gotext.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package dev.keelson.etcdctl.go;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.GoSyntaxException;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.GoSyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import net.jqwik.api.ForAll;

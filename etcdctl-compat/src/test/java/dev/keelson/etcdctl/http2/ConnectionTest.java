@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v2.command.CommandTable;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.keelson.etcdctl.v3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v3.session.GlobalFlags;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

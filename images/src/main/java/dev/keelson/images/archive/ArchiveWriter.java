@@ -1,7 +1,7 @@
 package dev.keelson.images.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;

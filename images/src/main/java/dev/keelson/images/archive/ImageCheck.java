@@ -3,7 +3,7 @@ package dev.keelson.images.archive;
 import static dev.keelson.images.archive.BadArchive.shown;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;

@@ -2,7 +2,7 @@ package dev.keelson.images.build;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Scratch;
 import dev.keelson.images.oci.Tar;

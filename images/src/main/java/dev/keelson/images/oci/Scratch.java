@@ -1,6 +1,6 @@
 package dev.keelson.images.oci;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

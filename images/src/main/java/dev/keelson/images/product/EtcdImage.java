@@ -3,7 +3,7 @@ package dev.keelson.images.product;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.images.build.ImageSettings;
 import dev.keelson.images.build.Layer;
 import dev.keelson.images.build.Licences;

@@ -1,6 +1,6 @@
 package dev.keelson.images.product;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.images.build.ImageSettings;
 import dev.keelson.images.build.Licences;
 import dev.keelson.images.build.Machine;

@@ -2,9 +2,9 @@ package dev.keelson.images.sample;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.images.build.Layer;
 import dev.keelson.images.build.Machine;
 import dev.keelson.images.oci.Image;

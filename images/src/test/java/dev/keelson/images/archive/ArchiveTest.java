@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
 import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.Blob;

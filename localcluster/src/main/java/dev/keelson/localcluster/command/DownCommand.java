@@ -2,7 +2,7 @@ package dev.keelson.localcluster.command;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.Directories;
 import dev.keelson.localcluster.kubeconfig.UserContext;
 import dev.keelson.localcluster.machine.Account;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.command;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.localcluster.LocalCluster.Node;
 

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.command;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.Directories;
 import dev.keelson.localcluster.DirectoryOption;
 import dev.keelson.localcluster.machine.Executor;

@@ -25,7 +25,7 @@ public final class HubMain {
   /** Without the directory. The jars that it needs come first, so that the others are never opened. */
   public static List<String> command() {
     var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .sorted(Comparator.comparing(jar -> !jar.matches(".*/keelson-(localcluster|gotext|images|serving)-[^/]*")))
+        .sorted(Comparator.comparing(jar -> !jar.matches(".*/keelson-(localcluster|base|images|serving)-[^/]*")))
         .collect(Collectors.joining(File.pathSeparator));
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms8m", "-Xmn4m", "-Xmx256m",
         "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError",

@@ -2,10 +2,10 @@ package dev.keelson.localcluster.images;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.AtomicFile;
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Blob;

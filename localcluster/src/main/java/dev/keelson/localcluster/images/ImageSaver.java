@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.images;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.images;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.registry.Registry;
 import dev.keelson.images.registry.RegistryStorage;

@@ -3,8 +3,8 @@ package dev.keelson.localcluster.images;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
 import java.io.IOException;

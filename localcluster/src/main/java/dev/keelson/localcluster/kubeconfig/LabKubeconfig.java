@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.kubeconfig;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.localcluster.machine.SavedSettings;
 import dev.keelson.localcluster.plan.Layout;
 import java.io.IOException;

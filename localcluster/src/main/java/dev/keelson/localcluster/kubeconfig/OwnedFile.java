@@ -2,7 +2,7 @@ package dev.keelson.localcluster.kubeconfig;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.localcluster.machine.Programs;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.kubeconfig;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.localcluster.machine.Account;
 import dev.keelson.localcluster.machine.Executor;
 import dev.keelson.localcluster.machine.Programs;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.kubectl;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;

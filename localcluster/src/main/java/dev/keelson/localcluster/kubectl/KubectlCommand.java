@@ -2,8 +2,8 @@ package dev.keelson.localcluster.kubectl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.SearchPath;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.SearchPath;
 import dev.keelson.localcluster.machine.Exec;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -3,7 +3,7 @@ package dev.keelson.localcluster.kubectl;
 import static dev.keelson.localcluster.kubectl.Translation.join;
 import static dev.keelson.localcluster.kubectl.Translation.today;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.kubectl.Arguments.Flag;
 import dev.keelson.localcluster.kubectl.Generator.Kind;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.keelson.localcluster.lab;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.RestClient;

@@ -3,7 +3,7 @@ package dev.keelson.localcluster.lab;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.Metadata;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.machine;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.keelson.localcluster.machine;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;

@@ -1,8 +1,8 @@
 package dev.keelson.localcluster.machine;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Running;

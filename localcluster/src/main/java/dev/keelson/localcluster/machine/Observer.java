@@ -2,8 +2,8 @@ package dev.keelson.localcluster.machine;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.keelson.gotext.PortOwner;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.PortOwner;
+import dev.keelson.base.TextFile;
 import dev.keelson.localcluster.plan.DownPlan;
 import dev.keelson.localcluster.plan.EgressPlan;
 import dev.keelson.localcluster.plan.Host;

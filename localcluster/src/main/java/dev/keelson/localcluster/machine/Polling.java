@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.machine;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

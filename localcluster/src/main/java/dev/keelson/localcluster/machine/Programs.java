@@ -2,9 +2,9 @@ package dev.keelson.localcluster.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.SearchPath;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.keelson.localcluster.machine;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.Settings;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.plan;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.plan;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import java.nio.file.Path;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.plan;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.net.Inet4Address;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.plan;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Settings;
 import dev.keelson.orchestrator.codec.SettingsFile;

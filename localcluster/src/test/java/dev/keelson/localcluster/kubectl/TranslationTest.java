@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

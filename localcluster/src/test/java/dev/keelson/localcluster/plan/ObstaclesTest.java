@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

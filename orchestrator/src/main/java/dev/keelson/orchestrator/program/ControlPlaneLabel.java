@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.program;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;

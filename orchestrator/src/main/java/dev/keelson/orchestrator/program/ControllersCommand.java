@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.MeteredTransport;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.local.NewMember;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.pki.TruncatedKeys;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.history.HistorySettings;
 import dev.keelson.orchestrator.history.HistorySettings.Churn;
 import dev.keelson.orchestrator.value.InvalidValue;

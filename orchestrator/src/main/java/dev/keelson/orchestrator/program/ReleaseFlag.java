@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.release.Release;
 import picocli.CommandLine.Option;
 

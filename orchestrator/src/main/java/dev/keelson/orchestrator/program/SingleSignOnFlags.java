@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.authn.WebhookTokens;
 import dev.keelson.orchestrator.authn.oidc.AuthenticationConfig;
 import dev.keelson.orchestrator.authn.oidc.ClaimMapping;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.HostName;
+import dev.keelson.base.HostName;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;

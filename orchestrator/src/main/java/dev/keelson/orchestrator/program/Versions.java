@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.release.Release;
 import picocli.CommandLine.IVersionProvider;
 

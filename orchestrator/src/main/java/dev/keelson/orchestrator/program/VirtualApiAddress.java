@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.election.Servers;
 import dev.keelson.orchestrator.client.election.VirtualAddresses;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;

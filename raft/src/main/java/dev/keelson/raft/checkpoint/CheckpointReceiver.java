@@ -1,6 +1,6 @@
 package dev.keelson.raft.checkpoint;
 
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.model.Bytes;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.raft.checkpoint;
 
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.FileSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

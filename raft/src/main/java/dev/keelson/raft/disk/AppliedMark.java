@@ -1,6 +1,6 @@
 package dev.keelson.raft.disk;
 
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.keelson.raft.disk;
 
-import dev.keelson.gotext.file.AtomicFile;
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.raft.proposal.EntryCodec;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;

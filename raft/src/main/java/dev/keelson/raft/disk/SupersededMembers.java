@@ -1,6 +1,6 @@
 package dev.keelson.raft.disk;
 
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.FileSync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

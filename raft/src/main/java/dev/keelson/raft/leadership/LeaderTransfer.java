@@ -1,6 +1,6 @@
 package dev.keelson.raft.leadership;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.store.loop.Loop;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.raft.leadership;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.store.loop.Loop;

@@ -1,6 +1,6 @@
 package dev.keelson.raft.membership;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.wire.Links;
 import dev.keelson.store.loop.Loop;
 import dev.keelson.store.model.Member;

@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.wire.Links;
 import java.time.Duration;

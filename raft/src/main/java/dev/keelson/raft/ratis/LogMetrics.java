@@ -1,7 +1,7 @@
 package dev.keelson.raft.ratis;
 
-import dev.keelson.gotext.time.SystemTime;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.time.Time;
 import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.leadership.LeaderTransfer;
 import dev.keelson.raft.membership.Configuration;

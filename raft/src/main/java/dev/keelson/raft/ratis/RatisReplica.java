@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.PeerFigures;

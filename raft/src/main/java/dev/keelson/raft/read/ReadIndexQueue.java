@@ -1,6 +1,6 @@
 package dev.keelson.raft.read;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.leadership.Deadline;

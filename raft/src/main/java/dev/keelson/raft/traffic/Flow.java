@@ -1,6 +1,6 @@
 package dev.keelson.raft.traffic;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.AppendFigures;
 import java.time.Duration;
 import java.util.ArrayDeque;

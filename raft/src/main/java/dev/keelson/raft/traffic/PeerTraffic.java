@@ -1,6 +1,6 @@
 package dev.keelson.raft.traffic;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.meter.Timings;
 import dev.keelson.raft.PeerFigures;
 import java.util.Map;

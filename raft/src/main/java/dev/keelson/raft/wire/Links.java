@@ -1,6 +1,6 @@
 package dev.keelson.raft.wire;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.traffic.PeerTraffic;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.keelson.raft.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.apply.ApplierGate;
 import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.proposal.ProposalBook;

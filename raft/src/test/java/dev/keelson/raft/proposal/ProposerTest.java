@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.NoListener;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.leadership.Deadline;

@@ -2,7 +2,7 @@ package dev.keelson.raft.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.ReplicaDependencies;

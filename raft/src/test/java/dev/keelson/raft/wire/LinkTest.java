@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.gotext.time.SystemTime;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.ReservedPorts;
 import dev.keelson.raft.traffic.PeerTraffic;

@@ -1,7 +1,7 @@
 package dev.keelson.serving.flag;
 
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoQuote;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.keelson.serving.http;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.nio.charset.StandardCharsets;
 
 /** Percent-encoding as in Go's {@code net/url}, for bytes. */

@@ -1,6 +1,6 @@
 package dev.keelson.serving.owner;
 
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;

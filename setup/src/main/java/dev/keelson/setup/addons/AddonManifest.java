@@ -3,8 +3,8 @@ package dev.keelson.setup.addons;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.codec.ManifestText;
 import dev.keelson.orchestrator.object.Metadata;

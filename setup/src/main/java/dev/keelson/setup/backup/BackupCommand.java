@@ -2,7 +2,7 @@ package dev.keelson.setup.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.backup;
 
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.program.backup.BackupSource;
 import dev.keelson.orchestrator.program.backup.destination.BackupNames;
 import dev.keelson.orchestrator.program.backup.destination.BackupTarget;

@@ -2,7 +2,7 @@ package dev.keelson.setup.check;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.check;
 
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.keelson.setup.check;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.gotext.GoDialer;
-import dev.keelson.gotext.PortOwner;
-import dev.keelson.gotext.file.SearchPath;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.GoDialer;
+import dev.keelson.base.PortOwner;
+import dev.keelson.base.file.SearchPath;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import java.io.IOException;
 import java.lang.foreign.Arena;

@@ -1,8 +1,8 @@
 package dev.keelson.setup.config;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.config;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.keelson.setup.config;
 
 import dev.keelson.api.etcd.config.ConfigException;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.keelson.setup.config;
 
 import dev.keelson.api.etcd.local.NewMember;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.config;
 
-import dev.keelson.gotext.Spelling;
+import dev.keelson.base.Spelling;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.config;
 
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
 import java.util.List;
 
 /**

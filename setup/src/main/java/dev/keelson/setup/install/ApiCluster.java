@@ -2,9 +2,9 @@ package dev.keelson.setup.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.node.join.KnownServers;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;

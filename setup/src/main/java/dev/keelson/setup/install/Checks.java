@@ -2,8 +2,8 @@ package dev.keelson.setup.install;
 
 import dev.keelson.agent.runtime.containerd.DropIns;
 import dev.keelson.agent.runtime.registry.Registries;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.program.shared.SharedSettings;

@@ -3,7 +3,7 @@ package dev.keelson.setup.install;
 import static dev.keelson.setup.config.Program.AGENT;
 import static dev.keelson.setup.config.Program.SERVER;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.value.IpNumber;
 import dev.keelson.orchestrator.value.IpSyntax;

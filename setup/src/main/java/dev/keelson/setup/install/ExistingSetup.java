@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.setup.check.Needs;
 import dev.keelson.setup.config.Keys;

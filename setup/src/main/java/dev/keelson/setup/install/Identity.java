@@ -1,7 +1,7 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.ValueRules;

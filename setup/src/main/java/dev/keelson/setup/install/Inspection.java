@@ -1,8 +1,8 @@
 package dev.keelson.setup.install;
 
 import dev.keelson.agent.node.join.KnownServers;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;

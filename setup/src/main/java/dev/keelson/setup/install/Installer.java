@@ -1,8 +1,8 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.pki.EncryptionKeys;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.serving.log.Logs;

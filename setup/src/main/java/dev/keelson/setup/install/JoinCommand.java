@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

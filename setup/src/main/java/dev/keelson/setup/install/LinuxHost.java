@@ -1,9 +1,9 @@
 package dev.keelson.setup.install;
 
 import dev.keelson.agent.network.balancer.VirtualAddressCheck;
-import dev.keelson.gotext.HostName;
-import dev.keelson.gotext.file.AtomicFile;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.HostName;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.http.HostAddress;
 import dev.keelson.setup.check.LinuxProbe;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.UserError;
 import dev.keelson.setup.config.Program;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.program.backup.file.Contents;

@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
 import dev.keelson.orchestrator.program.backup.s3.S3Flags;

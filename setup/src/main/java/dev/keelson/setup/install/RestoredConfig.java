@@ -1,7 +1,7 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.program.backup.NamedFiles;
 import dev.keelson.orchestrator.program.backup.file.Contents;

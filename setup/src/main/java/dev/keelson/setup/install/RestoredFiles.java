@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.NamedFiles;
 import dev.keelson.orchestrator.program.backup.file.Contents;
 import dev.keelson.setup.config.MachineConfig;

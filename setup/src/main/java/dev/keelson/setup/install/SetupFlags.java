@@ -1,8 +1,8 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
 import dev.keelson.setup.check.Check;
 import dev.keelson.setup.config.Key;
 import dev.keelson.setup.config.Keys;

@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.store.disk.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.Systemd;
 import java.io.IOException;

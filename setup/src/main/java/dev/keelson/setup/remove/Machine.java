@@ -1,7 +1,7 @@
 package dev.keelson.setup.remove;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.program.status.ClusterMember;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.keelson.setup.remove;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.RemovedNodes;
-import dev.keelson.gotext.Spelling;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Spelling;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;

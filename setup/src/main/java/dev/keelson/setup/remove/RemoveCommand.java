@@ -1,7 +1,7 @@
 package dev.keelson.setup.remove;
 
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.reset;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.MachineLock;
 import dev.keelson.setup.machine.Systemctl;

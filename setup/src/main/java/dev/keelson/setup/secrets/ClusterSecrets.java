@@ -2,8 +2,8 @@ package dev.keelson.setup.secrets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.encryption.Prefix;

@@ -2,7 +2,7 @@ package dev.keelson.setup.status;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.program.status.Health;
 import dev.keelson.orchestrator.program.status.Report;
 import dev.keelson.serving.flag.DurationConverter;

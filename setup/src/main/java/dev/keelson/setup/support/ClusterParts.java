@@ -1,7 +1,7 @@
 package dev.keelson.setup.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;

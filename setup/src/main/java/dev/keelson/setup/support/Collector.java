@@ -1,8 +1,8 @@
 package dev.keelson.setup.support;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.program.status.ServerView;
 import dev.keelson.setup.machine.MachineLayout;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.support;
 
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.keelson.setup.support;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.program.Versions;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;

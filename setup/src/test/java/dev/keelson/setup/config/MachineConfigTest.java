@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

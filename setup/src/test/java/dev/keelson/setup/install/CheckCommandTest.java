@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.setup.check.Probe;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.setup.check.FakeProbe;

@@ -13,7 +13,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.api.etcd.offline.Copy;
 import dev.keelson.api.etcd.offline.Successor;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Installation;
 import java.io.IOException;

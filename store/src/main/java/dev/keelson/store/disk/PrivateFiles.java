@@ -1,6 +1,6 @@
 package dev.keelson.store.disk;
 
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.FileSync;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;

@@ -1,7 +1,7 @@
 package dev.keelson.store.disk;
 
-import dev.keelson.gotext.file.AtomicFile;
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.FileSync;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

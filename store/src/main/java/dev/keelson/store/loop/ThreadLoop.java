@@ -1,6 +1,6 @@
 package dev.keelson.store.loop;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -2,7 +2,7 @@ package dev.keelson.agent.csi.mount;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.csi.mount;
 
 import dev.keelson.agent.csi.CsiFailure;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.event.EventType;
 import java.io.IOException;
 import java.time.Duration;

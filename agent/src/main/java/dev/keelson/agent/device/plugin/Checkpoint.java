@@ -1,7 +1,7 @@
 package dev.keelson.agent.device.plugin;
 
 import dev.keelson.agent.device.CheckpointFiles;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.keelson.agent.device.plugin.proto.PreferredAllocationRequest;
 import dev.keelson.agent.device.plugin.proto.Topology;
 import dev.keelson.agent.grpc.UnixChannel;
 import dev.keelson.agent.plugin.Plugin;
-import dev.keelson.gotext.GoRpcError;
+import dev.keelson.base.GoRpcError;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -2,7 +2,7 @@ package dev.keelson.agent.device.plugin;
 
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.node.ReportedResources;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.value.Labels;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.keelson.agent.linux.systemd;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.gotext.file.SearchPath;
+import dev.keelson.base.file.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

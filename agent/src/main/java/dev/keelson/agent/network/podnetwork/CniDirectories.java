@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.podnetwork;
 
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -3,7 +3,7 @@ package dev.keelson.agent.network.podnetwork;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

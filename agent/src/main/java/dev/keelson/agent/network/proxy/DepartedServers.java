@@ -2,7 +2,7 @@ package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.keelson.agent.network.selftest;
 
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.net.InetAddress;

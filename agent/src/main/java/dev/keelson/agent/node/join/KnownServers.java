@@ -3,7 +3,7 @@ package dev.keelson.agent.node.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.object.Metadata;

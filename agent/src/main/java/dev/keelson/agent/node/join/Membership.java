@@ -1,6 +1,6 @@
 package dev.keelson.agent.node.join;
 
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;

@@ -10,7 +10,7 @@ import dev.keelson.agent.pod.probe.wire.HealthCheck;
 import dev.keelson.agent.pod.probe.wire.HttpGet;
 import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.release.Release;
 import java.io.IOException;
 import java.time.Duration;

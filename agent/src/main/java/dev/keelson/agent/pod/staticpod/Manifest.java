@@ -1,8 +1,8 @@
 package dev.keelson.agent.pod.staticpod;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.SettingsFile;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod.staticpod;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -20,7 +20,7 @@ import dev.keelson.agent.pod.RestartAll;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Termination;
 import dev.keelson.agent.pod.spec.ContainerRole;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 

@@ -6,7 +6,7 @@ import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.CriJson;
 import dev.keelson.agent.runtime.cri.proto.Container;
 import dev.keelson.agent.runtime.cri.proto.Image;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime.container;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

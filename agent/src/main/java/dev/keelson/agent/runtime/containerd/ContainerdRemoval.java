@@ -3,7 +3,7 @@ package dev.keelson.agent.runtime.containerd;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.keelson.agent.runtime.containerd;
 import static dev.keelson.agent.runtime.containerd.ContainerdConfig.quoted;
 
 import dev.keelson.agent.runtime.registry.Registries;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

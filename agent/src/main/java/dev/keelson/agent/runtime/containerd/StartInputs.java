@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime.containerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.file.SearchPath;
+import dev.keelson.base.file.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

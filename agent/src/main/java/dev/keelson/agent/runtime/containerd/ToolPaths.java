@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime.containerd;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

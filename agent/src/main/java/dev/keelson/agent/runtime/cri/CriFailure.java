@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime.cri;
 
-import dev.keelson.gotext.GoRpcError;
+import dev.keelson.base.GoRpcError;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 

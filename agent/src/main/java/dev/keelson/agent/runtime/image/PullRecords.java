@@ -4,7 +4,7 @@ import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.agent.runtime.cri.proto.Image;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

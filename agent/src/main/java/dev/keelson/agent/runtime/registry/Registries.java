@@ -1,7 +1,7 @@
 package dev.keelson.agent.runtime.registry;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.keelson.agent.runtime.registry;
 
 import dev.keelson.agent.runtime.registry.Registries.Login;
 import dev.keelson.agent.runtime.registry.Registries.Tls;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.PemText;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.PemText;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.pki.Certificates;
 import java.io.IOException;
 import java.net.URI;

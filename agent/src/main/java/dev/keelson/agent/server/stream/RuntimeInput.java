@@ -1,6 +1,6 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.keelson.agent.volume.files;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.LinuxFailure;
 import dev.keelson.agent.linux.Removal;
-import dev.keelson.gotext.file.Mount;
+import dev.keelson.base.file.Mount;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

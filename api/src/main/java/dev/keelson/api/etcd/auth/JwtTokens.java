@@ -5,7 +5,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dev.keelson.gotext.time.WallTime;
+import dev.keelson.base.time.WallTime;
 import dev.keelson.store.auth.AuthState;
 import dev.keelson.store.auth.User;
 import io.grpc.Status;

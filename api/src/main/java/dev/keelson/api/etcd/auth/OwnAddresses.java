@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.auth;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.auth;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.concurrent.atomic.AtomicReferenceArray;

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.time.WallTime;
+import dev.keelson.base.time.WallTime;
 import dev.keelson.store.auth.AuthState;
 import dev.keelson.store.auth.User;
 import dev.keelson.store.model.Bytes;

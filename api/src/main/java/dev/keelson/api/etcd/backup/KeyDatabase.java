@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.backup;
 
 import dev.keelson.api.etcd.bolt.BoltWriter;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.store.disk.PrivateFiles;
 import dev.keelson.store.disk.StoreDirectory;
 import dev.keelson.store.model.KeyValue;

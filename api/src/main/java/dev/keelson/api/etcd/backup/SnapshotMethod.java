@@ -7,7 +7,7 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.SnapshotResponse;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import io.grpc.Metadata;

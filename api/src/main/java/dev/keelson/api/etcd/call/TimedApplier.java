@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.meter.Timings;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;

@@ -2,8 +2,8 @@ package dev.keelson.api.etcd.client;
 
 import dev.keelson.api.etcd.config.RemoteSettings;
 import dev.keelson.api.etcd.tls.ClientTls;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.SystemTime;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.call.Backend;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.model.DataFormat;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.answer.ServerVersion;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.model.DataFormat;

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.member.MemberIds;
-import dev.keelson.gotext.time.WallTime;
+import dev.keelson.base.time.WallTime;
 import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Refusal;

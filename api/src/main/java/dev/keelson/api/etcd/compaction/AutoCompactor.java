@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.compaction;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Refusal;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.config;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -20,7 +20,7 @@ import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.health.HealthGrpc;
 import dev.keelson.api.proto.lock.LockGrpc;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.server.HttpServer;
 import dev.keelson.serving.http.server.HttpServerLimits;

@@ -14,7 +14,7 @@ import dev.keelson.api.proto.etcd.MemberListResponse;
 import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.mvcc.KeyValue;
-import dev.keelson.gotext.HostName;
+import dev.keelson.base.HostName;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Metadata;

@@ -7,7 +7,7 @@ import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.api.proto.etcd.RequestOp;
 import dev.keelson.api.proto.etcd.TxnRequest;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.lease;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.Replica;

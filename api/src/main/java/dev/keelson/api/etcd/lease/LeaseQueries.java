@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.lease;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.lease.Lessor;
 import dev.keelson.store.loop.Loop;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.member;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.Causes;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.store.disk.PrivateFiles;
 import java.io.Closeable;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.member;
 
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.member;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.Store;

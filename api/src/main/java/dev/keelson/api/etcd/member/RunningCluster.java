@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.member;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.raft.wire.PageClient;
 import dev.keelson.store.model.DataFormat;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.meter.Histogram;
 import dev.keelson.meter.Timings;
 import dev.keelson.serving.metrics.Family;

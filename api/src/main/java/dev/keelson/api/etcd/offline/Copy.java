@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.offline;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.raft.disk.LogCopy;
 import dev.keelson.raft.ratis.OfflineLog;

@@ -2,8 +2,8 @@ package dev.keelson.api.etcd.offline;
 
 import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.bolt.BoltWriter;
-import dev.keelson.gotext.file.AtomicFile;
-import dev.keelson.gotext.file.FileSync;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.store.model.Bytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.page;
 
-import dev.keelson.gotext.HostName;
+import dev.keelson.base.HostName;
 import dev.keelson.serving.http.HttpHandler;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.proxy;
 
 import dev.keelson.api.etcd.tls.PemFiles;
+import dev.keelson.base.GoDialer;
 import dev.keelson.discovery.Discovery.Place;
-import dev.keelson.gotext.GoDialer;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;

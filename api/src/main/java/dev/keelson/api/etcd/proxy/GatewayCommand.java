@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.proxy;
 
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.discovery.Discovery;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

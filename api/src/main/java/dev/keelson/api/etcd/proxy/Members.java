@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.proxy;
 
-import dev.keelson.gotext.GoDialer;
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.GoDialer;
+import dev.keelson.base.time.Time;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.offline.EtcdWal;
 import dev.keelson.api.etcd.offline.KeyRow;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.Store;

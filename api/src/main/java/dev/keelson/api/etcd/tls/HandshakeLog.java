@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.tls;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -2,8 +2,8 @@ package dev.keelson.api.etcd.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.keelson.gotext.PemText;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.PemText;
+import dev.keelson.base.TextFile;
 import dev.keelson.serving.http.tls.KeyStores;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

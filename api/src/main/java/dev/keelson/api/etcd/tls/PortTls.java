@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.serving.http.tls.Tls;
 import dev.keelson.serving.http.tls.TlsEngines;

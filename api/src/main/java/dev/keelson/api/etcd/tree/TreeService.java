@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.tree;
 
 import dev.keelson.api.etcd.call.Reads;
-import dev.keelson.gotext.time.WallTime;
+import dev.keelson.base.time.WallTime;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.Tree;
 import dev.keelson.store.command.Command;

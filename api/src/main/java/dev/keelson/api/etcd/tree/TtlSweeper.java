@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.tree;
 
-import dev.keelson.gotext.time.Time;
-import dev.keelson.gotext.time.WallTime;
+import dev.keelson.base.time.Time;
+import dev.keelson.base.time.WallTime;
 import dev.keelson.raft.LeadershipListener;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.Tree;

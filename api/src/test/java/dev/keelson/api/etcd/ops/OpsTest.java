@@ -15,7 +15,7 @@ import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
 import dev.keelson.api.etcd.page.BrowserRules;
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.grpc.Echo;
 import dev.keelson.serving.grpc.GrpcTestServer;
 import dev.keelson.serving.http.server.HttpServerLimits;

@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.v2.client;
 
-import dev.keelson.gotext.Octets;
+import dev.keelson.base.Octets;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;

@@ -1,11 +1,11 @@
 package dev.keelson.etcdctl.v2.command;
 
+import dev.keelson.base.Octets;
 import dev.keelson.etcdctl.v2.client.ClientException;
 import dev.keelson.etcdctl.v2.client.KeysClient.Expected;
 import dev.keelson.etcdctl.v2.client.KeysClient.Reading;
 import dev.keelson.etcdctl.v2.client.Node;
 import dev.keelson.etcdctl.v2.flag.Flag;
-import dev.keelson.gotext.Octets;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

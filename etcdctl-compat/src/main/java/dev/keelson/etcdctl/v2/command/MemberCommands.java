@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.command;
 
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.PeerUrl;
 import dev.keelson.etcdctl.v2.client.ClientException;
 import dev.keelson.etcdctl.v2.client.MembersClient.Member;
-import dev.keelson.gotext.GoSyntaxException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.flag;
 
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.GoNumber;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.GoSyntaxException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

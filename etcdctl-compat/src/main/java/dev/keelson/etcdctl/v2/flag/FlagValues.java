@@ -1,8 +1,8 @@
 package dev.keelson.etcdctl.v2.flag;
 
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.GoNumber;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoSyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

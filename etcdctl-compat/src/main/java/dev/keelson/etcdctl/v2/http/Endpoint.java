@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v2.http;
 
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.GoUrl;
-import dev.keelson.gotext.GoSyntaxException;
 
 /**
  * The address of a server.

@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.http;
 
+import dev.keelson.base.GoDialer;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.tls.TlsFiles;
 import dev.keelson.etcdctl.unix.UnixSocket;
-import dev.keelson.gotext.GoDialer;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

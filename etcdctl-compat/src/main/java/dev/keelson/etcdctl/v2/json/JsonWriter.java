@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.v2.json;
 
-import dev.keelson.gotext.JsonEscapes;
+import dev.keelson.base.JsonEscapes;
 import java.util.List;
 
 /** Writes JSON like Go's encoder: no blanks, and HTML characters escaped. */

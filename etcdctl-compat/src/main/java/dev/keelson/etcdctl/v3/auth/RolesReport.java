@@ -1,10 +1,10 @@
 package dev.keelson.etcdctl.v3.auth;
 
 import dev.keelson.api.proto.etcd.AuthRoleListResponse;
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
-import dev.keelson.gotext.GoQuote;
 import java.util.stream.Collectors;
 
 /** Prints all roles. */

@@ -2,12 +2,12 @@ package dev.keelson.etcdctl.v3.check;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.PutRequest;
+import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.Rpcs;
-import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;

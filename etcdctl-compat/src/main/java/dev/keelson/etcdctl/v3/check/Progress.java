@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v3.check;
 
+import dev.keelson.base.GoDuration;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.GoDuration;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;

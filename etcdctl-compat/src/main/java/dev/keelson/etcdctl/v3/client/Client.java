@@ -2,6 +2,7 @@ package dev.keelson.etcdctl.v3.client;
 
 import com.google.protobuf.MessageLite;
 import dev.keelson.api.proto.etcd.AuthenticateRequest;
+import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.grpc.Call;
 import dev.keelson.etcdctl.grpc.Metadata;
 import dev.keelson.etcdctl.grpc.Rpc;
@@ -10,7 +11,6 @@ import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.http2.HeaderField;
 import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v3.client;
 
+import dev.keelson.base.GoDialer;
 import dev.keelson.discovery.NameCache;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.unix.UnixSocket;
-import dev.keelson.gotext.GoDialer;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.keelson.etcdctl.v3.client;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 
 /** Regularly pings a server, and closes the connection if it does not respond. Runs on a thread of its own. */

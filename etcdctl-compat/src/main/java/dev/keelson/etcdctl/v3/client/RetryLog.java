@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v3.client;
 
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.grpc.Status;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.time.SystemTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;

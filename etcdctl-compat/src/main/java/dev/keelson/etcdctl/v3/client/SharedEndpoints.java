@@ -1,10 +1,10 @@
 package dev.keelson.etcdctl.v3.client;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.time.Deadline;
-import dev.keelson.gotext.time.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

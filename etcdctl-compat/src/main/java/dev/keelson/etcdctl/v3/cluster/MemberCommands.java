@@ -5,6 +5,7 @@ import dev.keelson.api.proto.etcd.MemberListRequest;
 import dev.keelson.api.proto.etcd.MemberPromoteRequest;
 import dev.keelson.api.proto.etcd.MemberRemoveRequest;
 import dev.keelson.api.proto.etcd.MemberUpdateRequest;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.go.PeerUrl;
@@ -12,7 +13,6 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.etcdctl.v3.session.Words;
-import dev.keelson.gotext.GoSyntaxException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

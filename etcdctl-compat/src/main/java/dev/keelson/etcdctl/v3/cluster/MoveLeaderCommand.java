@@ -2,13 +2,13 @@ package dev.keelson.etcdctl.v3.cluster;
 
 import dev.keelson.api.proto.etcd.MoveLeaderRequest;
 import dev.keelson.api.proto.etcd.StatusRequest;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.GoNumber;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
-import dev.keelson.gotext.GoSyntaxException;
 import java.util.List;
 
 /** {@code move-leader}: finds the leader among the endpoints, because only the leader accepts the request. */

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.cluster;
 
 import dev.keelson.api.proto.etcd.SnapshotRequest;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
@@ -8,7 +9,6 @@ import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
-import dev.keelson.gotext.file.AtomicFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package dev.keelson.etcdctl.v3.kv;
 
 import dev.keelson.api.proto.etcd.CompactionRequest;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.go.GoNumber;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
-import dev.keelson.gotext.GoSyntaxException;
 import java.util.List;
 
 /** {@code compaction}. Its output is the same in every format. */

@@ -2,6 +2,7 @@ package dev.keelson.etcdctl.v3.kv;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.PutRequest;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
@@ -10,7 +11,6 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.etcdctl.v3.session.Words;
-import dev.keelson.gotext.GoSyntaxException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.keelson.etcdctl.v3.kv;
 import dev.keelson.api.proto.etcd.Compare;
 import dev.keelson.api.proto.etcd.Compare.CompareResult;
 import dev.keelson.api.proto.etcd.Compare.CompareTarget;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.GoNumber;
 import dev.keelson.etcdctl.go.GoScan;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.session.Words;
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.GoSyntaxException;
 
 /** Parses a line of txn's first block: {@code target("key") operator "value"}. */
 final class TxnCompare {

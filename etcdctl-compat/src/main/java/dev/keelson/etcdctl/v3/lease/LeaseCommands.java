@@ -4,6 +4,7 @@ import dev.keelson.api.proto.etcd.LeaseGrantRequest;
 import dev.keelson.api.proto.etcd.LeaseLeasesRequest;
 import dev.keelson.api.proto.etcd.LeaseRevokeRequest;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveRequest;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.go.GoNumber;
@@ -14,7 +15,6 @@ import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
-import dev.keelson.gotext.GoSyntaxException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,12 @@ package dev.keelson.etcdctl.v3.lease;
 
 import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveResponse;
+import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.Rpcs;
-import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,12 +1,12 @@
 package dev.keelson.etcdctl.v3.recipe;
 
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
+import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.lease.LeaseKeeper;
-import dev.keelson.gotext.time.Time;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 

@@ -3,8 +3,8 @@ package dev.keelson.etcdctl.v3.report;
 import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import dev.keelson.api.proto.mvcc.KeyValue;
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.terminal.Output;
-import dev.keelson.gotext.GoQuote;
 
 /** The format {@code fields}: one field per line. */
 public final class Fields {

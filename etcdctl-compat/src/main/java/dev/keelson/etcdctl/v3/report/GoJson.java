@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import dev.keelson.gotext.JsonEscapes;
+import dev.keelson.base.JsonEscapes;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 package dev.keelson.etcdctl.v3.session;
 
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.go.GoNumber;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoSyntaxException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

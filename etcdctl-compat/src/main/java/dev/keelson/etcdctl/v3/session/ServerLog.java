@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v3.session;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.time.SystemTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 

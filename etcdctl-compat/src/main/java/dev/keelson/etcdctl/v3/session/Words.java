@@ -1,10 +1,10 @@
 package dev.keelson.etcdctl.v3.session;
 
 import com.google.protobuf.ByteString;
+import dev.keelson.base.GoSyntaxException;
+import dev.keelson.base.Octets;
 import dev.keelson.etcdctl.go.GoNumber;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.gotext.GoSyntaxException;
-import dev.keelson.gotext.Octets;
 
 /** Converts between arguments and keys, values and member ids. */
 public final class Words {

@@ -1,11 +1,11 @@
 package dev.keelson.etcdctl.v3.watch;
 
 import dev.keelson.api.proto.mvcc.Event;
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.gotext.GoQuote;
 import java.util.List;
 
 /** Runs a command for each event, which is passed in environment variables. If the command fails, the watch ends. */

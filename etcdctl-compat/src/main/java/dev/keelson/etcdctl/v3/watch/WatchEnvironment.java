@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v3.watch;
 
+import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.gotext.GoQuote;
 import java.util.Map;
 
 /** Key and range end from environment variables; empty if they are not set. */

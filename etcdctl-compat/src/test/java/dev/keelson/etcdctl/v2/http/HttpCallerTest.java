@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.tls.TlsFiles;
-import dev.keelson.gotext.time.SystemTime;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.keelson.etcdctl.v3.lease;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.grpc.MessageLimits;
 import dev.keelson.etcdctl.terminal.Output;
 import dev.keelson.etcdctl.terminal.Terminal;
@@ -11,7 +12,6 @@ import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.ClientSettings;
 import dev.keelson.etcdctl.v3.client.RetryLog;
 import dev.keelson.etcdctl.v3.client.Security;
-import dev.keelson.gotext.time.SystemTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.apply;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.util.Comparator;
 
 /**

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authn;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.Typography;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.Typography;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.user.VerifiedCache;

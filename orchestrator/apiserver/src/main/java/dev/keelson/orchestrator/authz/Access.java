@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.authz;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.authn.Impersonation;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Reason;

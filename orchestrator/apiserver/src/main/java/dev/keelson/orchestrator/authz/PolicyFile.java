@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.Typography;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.Typography;
 import dev.keelson.orchestrator.user.User;
 import java.io.IOException;
 import java.nio.file.Path;

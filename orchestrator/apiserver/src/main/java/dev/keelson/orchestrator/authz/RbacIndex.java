@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

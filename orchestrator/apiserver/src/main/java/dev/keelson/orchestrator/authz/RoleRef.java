@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 
 /**
  * A reference from a binding to a role.

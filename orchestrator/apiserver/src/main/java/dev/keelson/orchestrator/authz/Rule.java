@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.authz;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

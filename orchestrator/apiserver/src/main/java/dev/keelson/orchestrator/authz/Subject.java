@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import java.util.Optional;
 

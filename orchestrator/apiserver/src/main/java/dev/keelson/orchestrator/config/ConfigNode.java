@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.Spelling;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.Spelling;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.status.FieldError;
 import java.io.IOException;

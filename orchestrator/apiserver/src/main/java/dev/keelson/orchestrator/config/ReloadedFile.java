@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.config;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.TextFile;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.MetricVector;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.custom.validation.ObjectCheck;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Custom;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.encryption;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.config.ConfigNode;
 import dev.keelson.orchestrator.encryption.EncryptionConfig.Algorithm;

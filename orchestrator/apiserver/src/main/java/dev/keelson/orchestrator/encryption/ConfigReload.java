@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.encryption;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.encryption;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.encryption.EncryptionConfig.Spec;
 import dev.keelson.orchestrator.history.HistoryRewrite;
 import dev.keelson.orchestrator.registry.ProtobufValues;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.encryption;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;

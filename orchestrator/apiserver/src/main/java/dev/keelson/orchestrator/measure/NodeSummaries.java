@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.measure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.time.Duration;

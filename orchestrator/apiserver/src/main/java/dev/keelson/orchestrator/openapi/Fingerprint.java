@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.openapi;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.resource.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.relay.Backend.Role;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.gotext.GoDuration;
-import dev.keelson.gotext.GoSyntaxException;
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoSyntaxException;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.authn.TokenAuthenticator;
 import dev.keelson.orchestrator.authn.WebhookTokens;
 import dev.keelson.orchestrator.authn.oidc.AuthenticationConfig;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.session;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

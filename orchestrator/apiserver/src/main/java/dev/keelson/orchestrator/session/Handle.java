@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.session;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.user.Names;
 import java.security.SecureRandom;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.session;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.warning;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;

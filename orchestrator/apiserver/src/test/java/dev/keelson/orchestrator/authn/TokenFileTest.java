@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.user.User;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.cel;
 
 import com.google.common.primitives.UnsignedLong;
 import dev.cel.common.values.CelByteString;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

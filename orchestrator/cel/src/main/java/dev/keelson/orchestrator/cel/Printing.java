@@ -4,7 +4,7 @@ import dev.cel.common.types.TypeType;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.standard.StringFunction.StringOverload;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.client;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.serving.memory.Footprint;

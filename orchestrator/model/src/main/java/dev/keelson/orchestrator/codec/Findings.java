@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.codec;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.codec;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.codec.error.GoText;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Refusal;

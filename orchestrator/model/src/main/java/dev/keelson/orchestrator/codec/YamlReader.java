@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.codec.error.Unreadable;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.metrics;
 
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
-import dev.keelson.gotext.PemText;
+import dev.keelson.base.PemText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

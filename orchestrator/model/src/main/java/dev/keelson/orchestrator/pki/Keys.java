@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.pki;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.gotext.PemText;
+import dev.keelson.base.PemText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.pki;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.pki.ClusterKeys.FrontProxy;
 import java.io.IOException;
 import java.net.InetAddress;

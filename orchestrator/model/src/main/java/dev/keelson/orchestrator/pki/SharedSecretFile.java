@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

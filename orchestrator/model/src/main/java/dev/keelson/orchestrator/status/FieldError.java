@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.release.Release;
 import java.util.Collection;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.user;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateException;

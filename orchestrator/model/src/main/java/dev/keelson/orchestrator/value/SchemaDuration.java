@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.value;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;

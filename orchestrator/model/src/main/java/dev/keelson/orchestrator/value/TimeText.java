@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.value;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;

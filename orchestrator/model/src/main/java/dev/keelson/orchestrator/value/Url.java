@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.value;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

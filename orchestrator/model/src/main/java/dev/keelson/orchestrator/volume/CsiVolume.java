@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.audit;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.audit.sink.SinkSettings;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Mode;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Throttling;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.file.BackupFile;
 import dev.keelson.orchestrator.program.backup.s3.S3Flags;
 import dev.keelson.orchestrator.program.backup.s3.S3Url;

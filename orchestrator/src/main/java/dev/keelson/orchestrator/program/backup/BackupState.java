@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.file.Manifest;
 import dev.keelson.orchestrator.program.shared.Records;
 import java.io.Closeable;

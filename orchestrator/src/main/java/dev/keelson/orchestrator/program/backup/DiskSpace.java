@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

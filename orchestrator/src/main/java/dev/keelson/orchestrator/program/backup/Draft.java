@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.program.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.api.etcd.backup.StoreState;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.Product;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.Product;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.BackupState.Failure;
 import dev.keelson.orchestrator.program.backup.BackupState.Good;
 import dev.keelson.orchestrator.program.backup.destination.BackupNames;

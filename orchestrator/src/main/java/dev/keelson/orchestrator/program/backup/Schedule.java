@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.BackupState.Failure;
 import dev.keelson.orchestrator.program.backup.BackupState.Good;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.backup;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.file.BackupSecret;
 import dev.keelson.serving.flag.DurationConverter.Period;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.backup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.api.etcd.RunningMember;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventType;

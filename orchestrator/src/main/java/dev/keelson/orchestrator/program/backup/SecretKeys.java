@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.backup;
 
 import dev.keelson.api.etcd.backup.StoreState;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.encryption.KeySearch;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;

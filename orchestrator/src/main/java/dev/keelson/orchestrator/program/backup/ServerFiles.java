@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.backup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.certs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.api.etcd.local.MemberReports;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.pki.Certificates;

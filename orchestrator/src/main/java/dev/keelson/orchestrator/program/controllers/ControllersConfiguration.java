@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.controllers;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
 

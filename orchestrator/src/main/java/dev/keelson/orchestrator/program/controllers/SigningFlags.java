@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.controllers;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.TokenKeys;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.encryption;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.encryption.Encryption;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.encryption;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.encryption.Encryption;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.status.Refusal;

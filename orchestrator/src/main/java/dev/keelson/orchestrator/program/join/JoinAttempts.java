@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.join;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;

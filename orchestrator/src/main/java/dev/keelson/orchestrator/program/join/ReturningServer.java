@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.join;
 
 import dev.keelson.api.etcd.cluster.PeerUrls;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.JoinSession;

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.program.join;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.NewMember;
 import dev.keelson.api.etcd.member.DirectoryException;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.JoinTicket;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.manifests;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.client.apply.Inventory;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.manifests;
 
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.program.manifests;
 import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.client.apply.Applier;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.codec.ManifestText;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.manifests;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.manifests;
 
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.program.manifests.FileState.Phase;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.monitor;
 
-import dev.keelson.gotext.HostName;
+import dev.keelson.base.HostName;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;

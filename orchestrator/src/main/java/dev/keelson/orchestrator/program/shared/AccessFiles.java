@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.shared;
 
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;

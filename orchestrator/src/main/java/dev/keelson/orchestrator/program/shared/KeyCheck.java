@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.KeyFingerprints;
 import dev.keelson.orchestrator.pki.KeyFlags;

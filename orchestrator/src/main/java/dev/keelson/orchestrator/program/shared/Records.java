@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.program.shared;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

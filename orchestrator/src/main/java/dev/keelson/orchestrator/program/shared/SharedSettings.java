@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.shared;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

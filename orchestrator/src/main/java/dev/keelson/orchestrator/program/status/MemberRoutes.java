@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.local.LocalMember;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.registry.StoredPresence;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.status;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.pki.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.backup.StoreState;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.pki.EncryptionKeys;
 import dev.keelson.orchestrator.pki.NaclSecretBox;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;

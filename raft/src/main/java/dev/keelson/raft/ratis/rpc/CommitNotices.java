@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis.rpc;
 
-import dev.keelson.gotext.time.Time;
+import dev.keelson.base.time.Time;
 import dev.keelson.store.loop.Loop;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;

@@ -3,7 +3,7 @@ package dev.keelson.raft.ratis.rpc;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.TestLoop;
 import dev.keelson.raft.read.AppliedIndex;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.keelson.serving.http.client;
 
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import dev.keelson.serving.http.Header;
 import java.io.IOException;
 import java.io.InputStream;

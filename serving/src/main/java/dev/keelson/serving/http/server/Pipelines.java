@@ -1,6 +1,6 @@
 package dev.keelson.serving.http.server;
 
-import dev.keelson.gotext.time.SystemTime;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.grpc.CallSettings;
 import dev.keelson.serving.grpc.GrpcRouter;

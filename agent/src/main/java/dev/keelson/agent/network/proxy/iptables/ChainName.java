@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.proxy.iptables;
 
 import dev.keelson.agent.network.proxy.plan.Endpoint;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 
 /** Names chains as kube-proxy does: with a hash, because a name may have at most 28 characters. */
 final class ChainName {

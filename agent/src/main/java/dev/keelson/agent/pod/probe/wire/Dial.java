@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod.probe.wire;
 
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import dev.keelson.serving.http.client.DialException;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.v2.text.Json;
-import dev.keelson.gotext.GoTime;
+import dev.keelson.base.GoTime;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.TreeEvent;
 import dev.keelson.store.v2.TreeNode;

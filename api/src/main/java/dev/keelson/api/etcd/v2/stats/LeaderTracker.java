@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.v2.stats;
 
-import dev.keelson.gotext.time.Time;
-import dev.keelson.gotext.time.WallTime;
+import dev.keelson.base.time.Time;
+import dev.keelson.base.time.WallTime;
 import dev.keelson.raft.LeadershipListener;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

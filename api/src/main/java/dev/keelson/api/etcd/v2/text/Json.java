@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.v2.text;
 
-import dev.keelson.gotext.JsonEscapes;
-import dev.keelson.gotext.Utf8;
+import dev.keelson.base.JsonEscapes;
+import dev.keelson.base.Utf8;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.apply.fieldpath;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.LongNode;
-import dev.keelson.gotext.JsonEscapes;
+import dev.keelson.base.JsonEscapes;
 import dev.keelson.orchestrator.codec.Numbers;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.audit.sink;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.util.stream.Collectors;
 
 /** The line of {@code --audit-log-format=legacy}. */

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.audit.sink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.codec.encode.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;

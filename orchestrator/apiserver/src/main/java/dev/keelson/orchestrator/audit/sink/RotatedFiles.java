@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.audit.sink;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.file.AtomicFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

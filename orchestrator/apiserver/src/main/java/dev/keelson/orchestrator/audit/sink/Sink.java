@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.audit.sink;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.audit.sink.EventQueue.Pending;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Batching;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Mode;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.authn.oidc;
 
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.config.ConfigNode;
 import dev.keelson.orchestrator.pki.Certificates;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.authn.oidc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Values;
 import dev.keelson.orchestrator.config.ConfigExpression;

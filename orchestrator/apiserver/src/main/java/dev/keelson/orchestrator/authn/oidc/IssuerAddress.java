@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authn.oidc;
 
-import dev.keelson.gotext.GoQuote;
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.value.Url;
 import dev.keelson.orchestrator.webhook.HttpEndpoint;
 import dev.keelson.serving.http.Header;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.authz.node;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.authz.BootstrapPolicy;

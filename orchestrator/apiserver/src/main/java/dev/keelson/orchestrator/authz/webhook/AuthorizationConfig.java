@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authz.webhook;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.Causes;
+import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.config.ConfigExpression;
 import dev.keelson.orchestrator.config.ConfigNode;
 import dev.keelson.orchestrator.webhook.HttpEndpoint;

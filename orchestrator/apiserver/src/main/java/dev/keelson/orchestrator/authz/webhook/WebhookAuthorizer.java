@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authz.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.authz.Decision;

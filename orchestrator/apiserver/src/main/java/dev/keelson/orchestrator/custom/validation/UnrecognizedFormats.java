@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.release.Release;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.history.read;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.history.ChangeRecord.Summary;
 import dev.keelson.orchestrator.history.HistoryLog;

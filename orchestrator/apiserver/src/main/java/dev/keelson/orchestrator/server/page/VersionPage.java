@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.server.page;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.gotext.Product;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.release.Release;
 import java.io.IOException;

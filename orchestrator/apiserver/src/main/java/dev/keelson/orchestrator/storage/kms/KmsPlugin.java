@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.storage.kms;
 
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;

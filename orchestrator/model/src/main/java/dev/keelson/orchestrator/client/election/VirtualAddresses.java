@@ -12,7 +12,7 @@ public interface VirtualAddresses {
    * Checks that this machine can hold the address.
    *
    * @param own the machine's address in the same network
-   * @throws dev.keelson.gotext.UserError with cause and remedy
+   * @throws dev.keelson.base.UserError with cause and remedy
    */
   void check(String address, String own);
 
@@ -20,7 +20,7 @@ public interface VirtualAddresses {
    * Takes part in the election of the holder until the result is closed.
    *
    * @param client of this machine's API server, so that only a server that works can hold the address
-   * @throws dev.keelson.gotext.UserError if the address is new to the cluster and another machine uses it
+   * @throws dev.keelson.base.UserError if the address is new to the cluster and another machine uses it
    */
   AutoCloseable share(String address, String own, ApiClient client, Servers servers, InstantSource clock)
       throws InterruptedException;

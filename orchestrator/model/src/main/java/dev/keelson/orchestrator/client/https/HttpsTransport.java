@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.client.https;
 
-import dev.keelson.gotext.Causes;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import java.io.FilterInputStream;

@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.client.https;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.gotext.PemText;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.Typography;
+import dev.keelson.base.PemText;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.Typography;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Keys;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.client.https;
 
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.client.join;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.https.ServerAddress;
 import dev.keelson.orchestrator.pki.DetachedSignature;
 import dev.keelson.orchestrator.pki.NodeCredentials;

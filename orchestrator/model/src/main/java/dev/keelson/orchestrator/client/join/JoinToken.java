@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.client.join;
 
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.Typography;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.Typography;
 import dev.keelson.orchestrator.pki.SharedSecretFile;
 import java.io.IOException;
 import java.nio.file.Files;

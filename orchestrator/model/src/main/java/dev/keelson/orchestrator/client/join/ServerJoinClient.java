@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.client.join;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Reason;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.codec.encode;
 
-import dev.keelson.gotext.JsonEscapes;
+import dev.keelson.base.JsonEscapes;
 
 /** Writes JSON strings as Go's encoder does, with HTML characters and line separators escaped. */
 final class TextWriter {

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.codec.error;
 
-import dev.keelson.gotext.GoQuote;
+import dev.keelson.base.GoQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 

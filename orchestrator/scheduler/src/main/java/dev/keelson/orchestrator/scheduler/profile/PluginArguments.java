@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.scheduler.profile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.keelson.gotext.GoDuration;
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
 import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore;
 import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore.RequestedToCapacityRatio;

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.program.backup.file.Manifest;
 import java.io.IOException;
 import java.util.List;
 
-/** A place with backups. A file that is not an intact backup is a {@link dev.keelson.gotext.UserError}. */
+/** A place with backups. A file that is not an intact backup is a {@link dev.keelson.base.UserError}. */
 public interface BackupTarget {
   /** A file, which need not be a backup. */
   record Entry(String name, long bytes) {}

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup.destination;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.backup.file.Manifest;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.backup.file;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

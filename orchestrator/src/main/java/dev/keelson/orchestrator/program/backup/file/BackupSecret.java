@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.program.backup.file;
 
-import dev.keelson.gotext.Causes;
-import dev.keelson.gotext.TextFile;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Causes;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.pki.SealedBox;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup.file;
 
-import dev.keelson.gotext.Sha256;
+import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.program.shared.Records;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup.file;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 
 /** The sentences for a backup that is no longer as it was written. */
 final class Damage {

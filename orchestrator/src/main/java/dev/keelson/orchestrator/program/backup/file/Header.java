@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.backup.file;
 
-import dev.keelson.gotext.Sha256;
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.program.shared.Records;
 import java.io.IOException;
 import java.io.InputStream;

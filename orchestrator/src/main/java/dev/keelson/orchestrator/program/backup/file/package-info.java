@@ -4,7 +4,7 @@
  *
  * <p>Enter at {@link dev.keelson.orchestrator.program.backup.file.BackupWriter} and {@link
  * dev.keelson.orchestrator.program.backup.file.BackupFile}. Everything is streamed, on the caller's thread. Bad input
- * is a {@link dev.keelson.gotext.UserError}.
+ * is a {@link dev.keelson.base.UserError}.
  *
  * <p>Must not know: where backups are kept, when they are taken, how a cluster is restored.
  */

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.backup.s3;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
-import dev.keelson.gotext.TextFile;
+import dev.keelson.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.backup.s3;
 
-import dev.keelson.gotext.UserError;
+import dev.keelson.base.UserError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program.backup.s3;
 
 import com.github.davidmoten.aws.lw.client.HttpClient;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
-import dev.keelson.gotext.GoDialer;
+import dev.keelson.base.GoDialer;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;

@@ -1,0 +1,136 @@
+package dev.keelson.base;
+
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Words a failure of a file, a port or a connection as one sentence with a remedy. Java's own message is often a bare
+ * path, the name of a class, or missing.
+ */
+public final class Causes {
+  private static final int DEPTH_MAX = 20;
+  /** How the listeners of all programs report a TCP port that they cannot open. Group 1 is the port. */
+  private static final Pattern LISTEN = Pattern.compile("listen (?:tcp|on|for peers on) \\S*:(\\d{1,5}): (.*)$");
+
+  private Causes() {}
+
+  /** The message of the failure, completed where it lacks the cause or the remedy. */
+  public static String of(Throwable failure) {
+    var message = Objects.requireNonNullElse(failure.getMessage(), "");
+    var file = find(failure, FileSystemException.class);
+    if (file.isPresent() && repeats(message, file.get())) {
+      return "cannot use " + file.get().getFile() + ": " + ofFile(file.get());
+    }
+    var listen = LISTEN.matcher(message);
+    if (listen.find()) {
+      return ofPort(message, Integer.parseInt(listen.group(1)), listen.group(2).toLowerCase(Locale.ROOT));
+    }
+    if (message.endsWith(": no such file or directory")) {
+      return message + "; correct the path";
+    }
+    if (message.endsWith(": is a directory")) {
+      return message + "; name a file instead";
+    }
+    if (message.endsWith(": permission denied")) {
+      return message + "; run the command as root (sudo), or correct the permissions";
+    }
+    return message.isEmpty() ? ofConnection(failure) : message;
+  }
+
+  private static boolean repeats(String message, Throwable cause) {
+    return message.equals(cause.getMessage()) || message.equals(cause.toString());
+  }
+
+  /** Cause and remedy, without the path. */
+  public static String ofFile(FileSystemException failure) {
+    var reason = Objects.requireNonNullElse(failure.getReason(), "input/output error").toLowerCase(Locale.ROOT);
+    return switch (failure) {
+      case AccessDeniedException _ ->
+          "permission denied; run the command as root (sudo), or choose a directory that this user can write";
+      case NoSuchFileException _ -> "no such file or directory; correct the path";
+      case FileAlreadyExistsException _, NotDirectoryException _ ->
+          "it is not a directory; move the file away, or choose another directory";
+      case DirectoryNotEmptyException _ -> "the directory is not empty; move it away, or choose another path";
+      default -> reason + switch (reason) {
+        case "not a directory" -> "; move the file that is in its path away, or choose another directory";
+        case "no space left on device", "disk quota exceeded" -> "; free some space";
+        case "operation not permitted" -> "; run the command as root (sudo), or correct the owner";
+        default -> "; choose another path, or repair its file system";
+      };
+    };
+  }
+
+  private static String ofPort(String message, int port, String reason) {
+    var text = message.replaceFirst("bind\\(\\.\\.\\) failed[^:]*: ", "");
+    if (reason.endsWith("already in use")) {
+      return text + PortOwner.of(port).map(owner -> " by " + owner + "; stop that process")
+          .orElse("; stop the process that listens on port " + port) + ", or choose another port";
+    }
+    if (reason.endsWith("cannot assign requested address")) {
+      return text + "; this machine does not have that address, so choose one that \"ip address\" lists";
+    }
+    return reason.endsWith("permission denied")
+        ? text + "; run the command as root (sudo), or choose a port above 1023" : text;
+  }
+
+  /** Why a connection to a server failed, without its address; with a remedy if retrying cannot help. */
+  public static String ofConnection(Throwable failure) {
+    var untrusted = ofCertificate(failure);
+    if (untrusted.isPresent()) {
+      return untrusted.get();
+    }
+    if (has(failure, UnresolvedAddressException.class) || has(failure, UnknownHostException.class)) {
+      return "unknown host name";
+    }
+    var first = chain(failure).map(Throwable::getMessage).filter(text -> text != null && !text.isBlank()).findFirst();
+    return first.map(text -> text.replaceFirst("^(\\w+\\.)+[\\w$]+(Exception|Error): ", "")
+            .replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", ""))
+        .orElse(has(failure, ConnectException.class) ? "connection refused" : "the connection was closed");
+  }
+
+  /** Empty unless the failure is that this machine does not accept the certificate of the other side. */
+  public static Optional<String> ofCertificate(Throwable failure) {
+    var early = find(failure, CertificateNotYetValidException.class);
+    if (early.isPresent()) {
+      return Optional.of("its certificate is not valid yet (" + early.get().getMessage()
+          + "); set the clocks of both machines, for example with \"timedatectl set-ntp true\"");
+    }
+    var late = find(failure, CertificateExpiredException.class);
+    if (late.isPresent()) {
+      return Optional.of("its certificate has expired (" + late.get().getMessage()
+          + "); check the clock of this machine, or renew the certificate");
+    }
+    return has(failure, CertPathValidatorException.class) || has(failure, CertPathBuilderException.class)
+        ? Optional.of("its certificate is signed by another certificate authority; copy the keys or the kubeconfig"
+            + " of that cluster")
+        : Optional.empty();
+  }
+
+  private static boolean has(Throwable failure, Class<? extends Throwable> type) {
+    return find(failure, type).isPresent();
+  }
+
+  private static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
+    return chain(failure).filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  private static Stream<Throwable> chain(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEPTH_MAX);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.keelson.base;
+
+/**
+ * Strings as Go's {@code encoding/json} writes them: also what HTML would misread, and the line separators of
+ * JavaScript, are escaped.
+ */
+public final class JsonEscapes {
+  /** Of Go before 1.22, which etcd 3.4 is built with. */
+  public static final JsonEscapes ETCD = new JsonEscapes("\"\\\n\r\t", "\"\\nrt");
+
+  /** Of Go since 1.22, which Kubernetes 1.32 is built with. */
+  public static final JsonEscapes KUBERNETES = new JsonEscapes("\"\\\n\r\t\b\f", "\"\\nrtbf");
+
+  private final String[] ascii = new String[0x80];
+
+  /** @param letters characters that have an escape of one letter, which is at the same index in {@code escapes} */
+  private JsonEscapes(String letters, String escapes) {
+    for (int letter = 0; letter < ascii.length; letter++) {
+      int at = letters.indexOf(letter);
+      boolean plain = letter >= ' ' && "<>&".indexOf(letter) < 0;
+      ascii[letter] = at >= 0 ? "\\" + escapes.charAt(at) : plain ? "" : unicode(letter);
+    }
+  }
+
+  private static String unicode(int character) {
+    var text = new StringBuilder("\\u"); // a formatter would cost etcdctl more than the rest of its output
+    for (int shift = 12; shift >= 0; shift -= 4) {
+      text.append(Character.forDigit(character >> shift & 0xf, 16));
+    }
+    return text.toString();
+  }
+
+  /** The escape sequence of a character, in ASCII; empty if it is written as it is. */
+  public String of(int character) {
+    if (character < ascii.length) {
+      return ascii[character];
+    }
+    return character == 0x2028 || character == 0x2029 ? unicode(character) : "";
+  }
+
+  /** Writes a text in quotes. */
+  public void quote(String text, StringBuilder out) {
+    out.append('"');
+    for (int i = 0; i < text.length(); i++) {
+      var escape = of(text.charAt(i));
+      if (escape.isEmpty()) {
+        out.append(text.charAt(i));
+      } else {
+        out.append(escape);
+      }
+    }
+    out.append('"');
+  }
+}

@@ -1,0 +1,38 @@
+package dev.keelson.base;
+
+import java.util.regex.Pattern;
+
+/** The main class, the version and the architecture of this build of Keelson. */
+public final class Product {
+  /** Identifies Keelson's processes by their command lines, also those of earlier releases. */
+  public static final String MAIN_CLASS = "dev.keelson.dist.Main";
+
+  /** Maven names each jar after the property {@code revision} of the root pom.xml, as the packages are named. */
+  private static final Pattern JAR = Pattern.compile("/keelson-base-([^/]+?)(-SNAPSHOT)?\\.jar!/");
+
+  private Product() {}
+
+  /** Such as {@code 1.2.3}; {@code unknown} for classes that are not packed into jars yet. */
+  public static String version() {
+    // Not the code source: a class from the servers' AOT cache has no usable one.
+    return versionOf(String.valueOf(Product.class.getResource("Product.class")));
+  }
+
+  static String versionOf(String location) {
+    var jar = JAR.matcher(location);
+    return jar.find() ? jar.group(1) : "unknown";
+  }
+
+  /** As Go, Kubernetes and OCI images name it: {@code amd64}, {@code arm64}. */
+  public static String architecture() {
+    return architectureOf(System.getProperty("os.arch", ""));
+  }
+
+  static String architectureOf(String javaName) {
+    return switch (javaName) {
+      case "x86_64" -> "amd64";
+      case "aarch64" -> "arm64";
+      default -> javaName;
+    };
+  }
+}

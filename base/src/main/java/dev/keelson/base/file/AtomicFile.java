@@ -1,0 +1,128 @@
+package dev.keelson.base.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+/**
+ * Replaces a file so that a reader, or a restart after a power cut, finds either the old content or the new. It writes
+ * a draft, syncs it, renames it, and syncs the directory. A symbolic link is replaced, not followed. Writers that share
+ * a draft need a lock.
+ */
+public final class AtomicFile {
+  private static final String PRIVATE = "rw-------";
+  private static final int BUFFER_BYTES = 128 << 10;
+
+  private final Path file;
+  private final Path draft;
+  private final Optional<String> mode;
+
+  /** Writes the content of a file. It may close the stream. */
+  @FunctionalInterface
+  public interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private AtomicFile(Path file, Path draft, Optional<String> mode) {
+    this.file = file;
+    this.draft = draft;
+    this.mode = mode;
+  }
+
+  /** The draft is {@code NAME.new}, which {@code keelson reset} knows. The umask determines the mode. */
+  public static AtomicFile at(Path file) {
+    return new AtomicFile(file, file.resolveSibling(file.getFileName() + ".new"), Optional.empty());
+  }
+
+  /** Names the draft, which is in the file's directory. */
+  public AtomicFile withDraft(String name) {
+    return new AtomicFile(file, file.resolveSibling(name), mode);
+  }
+
+  /** For directories whose readers take every file, unless its name begins with a dot. */
+  public AtomicFile withHiddenDraft() {
+    return withDraft("." + file.getFileName() + ".part");
+  }
+
+  /** For example {@code rw-r--r--}, regardless of the umask. Until it is complete, only its owner can read it. */
+  public AtomicFile withMode(String permissions) {
+    return new AtomicFile(file, draft, Optional.of(permissions));
+  }
+
+  /** With mode 600. */
+  public static void writeSecret(Path file, String text) throws IOException {
+    at(file).withMode(PRIVATE).write(text);
+  }
+
+  /** With mode 644. */
+  public static void writePublic(Path file, String text) throws IOException {
+    at(file).withMode("rw-r--r--").write(text);
+  }
+
+  public void write(String text) throws IOException {
+    write(text.getBytes(UTF_8));
+  }
+
+  public void write(byte[] bytes) throws IOException {
+    write(out -> out.write(bytes));
+  }
+
+  public void write(Content content) throws IOException {
+    Files.deleteIfExists(draft);
+    if (mode.isPresent()) {
+      Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
+    } else {
+      Files.createFile(draft);
+    }
+    try {
+      try (var out = new BufferedOutputStream(Files.newOutputStream(draft, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES)) {
+        content.writeTo(out);
+      }
+      if (mode.isPresent()) {
+        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(mode.get()));
+      }
+      commit(draft, file);
+    } catch (IOException | RuntimeException failed) {
+      try {
+        Files.deleteIfExists(draft);
+      } catch (IOException left) {
+        failed.addSuppressed(left);
+      }
+      throw failed;
+    }
+  }
+
+  /** Replaces a file with a draft that the caller has written in the same file system. */
+  public static void commit(Path draft, Path file) throws IOException {
+    FileSync.sync(draft);
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    syncDirectoryOf(file);
+  }
+
+  /** As {@link #commit}, but fails if the file exists. */
+  public static void commitNew(Path draft, Path file) throws IOException {
+    FileSync.sync(draft);
+    Files.move(draft, file);
+    syncDirectoryOf(file);
+  }
+
+  private static void syncDirectoryOf(Path file) throws IOException {
+    try {
+      FileSync.sync(file.toAbsolutePath().resolveSibling(""));
+    } catch (IOException failed) {
+      // Users also save to write-only directories, and to shared folders that cannot sync a directory (EINVAL).
+      if (!(failed instanceof AccessDeniedException) && !"Invalid argument".equals(failed.getMessage())) {
+        throw failed;
+      }
+    }
+  }
+}

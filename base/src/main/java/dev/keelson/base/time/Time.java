@@ -1,0 +1,21 @@
+package dev.keelson.base.time;
+
+import java.time.Duration;
+
+/**
+ * The monotonic clock. Everything that needs it takes this interface, so that tests and simulations can set the time.
+ */
+@FunctionalInterface
+public interface Time {
+  /** For measuring on this machine only; its zero means nothing; never jumps back. */
+  long monotonicNanos();
+
+  default double secondsSince(long nanos) {
+    return (monotonicNanos() - nanos) / 1e9;
+  }
+
+  /** Blocks the calling thread. */
+  default void pause(Duration length) throws InterruptedException {
+    Thread.sleep(length);
+  }
+}

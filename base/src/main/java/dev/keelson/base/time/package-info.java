@@ -1,0 +1,9 @@
+/**
+ * Clocks. {@link dev.keelson.base.time.SystemTime} is the only class that reads the machine's. No state.
+ *
+ * <p>Must not know: what is timed.
+ */
+@NullMarked
+package dev.keelson.base.time;
+
+import org.jspecify.annotations.NullMarked;
