@@ -16,7 +16,6 @@
 
   <modules>
     <module>base</module>
-    <module>store/meter</module>
     <module>store/seeds</module>
     <module>store</module>
     <module>raft</module>
@@ -150,11 +149,6 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-discovery</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.keelson</groupId>
-        <artifactId>keelson-meter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -16,10 +16,6 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-meter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.keelson</groupId>
       <artifactId>keelson-picocli</artifactId>
     </dependency>
     <dependency>

@@ -18,10 +18,6 @@
       <artifactId>keelson-base</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.keelson</groupId>
-      <artifactId>keelson-meter</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>

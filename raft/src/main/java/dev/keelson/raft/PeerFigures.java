@@ -1,6 +1,6 @@
 package dev.keelson.raft;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 
 /**
  * Traffic between this member and another one since the start, without checkpoints.

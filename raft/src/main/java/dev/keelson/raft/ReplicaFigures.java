@@ -1,6 +1,6 @@
 package dev.keelson.raft;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 
 /**
  * Counters since the start, for metrics.

@@ -1,6 +1,6 @@
 package dev.keelson.raft;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.keelson.raft.proposal;
 
-import dev.keelson.meter.Timings;
+import dev.keelson.base.meter.Timings;
 import dev.keelson.raft.WriteFigures;
 
 /** Measures how long writes take from one stage to the next. Any thread. */

@@ -1,9 +1,9 @@
 package dev.keelson.raft.ratis;
 
+import dev.keelson.base.meter.Histogram;
+import dev.keelson.base.meter.Timings;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.time.Time;
-import dev.keelson.meter.Histogram;
-import dev.keelson.meter.Timings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

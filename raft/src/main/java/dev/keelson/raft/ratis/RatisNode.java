@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReplicaSettings.Start;

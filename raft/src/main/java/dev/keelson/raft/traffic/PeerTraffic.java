@@ -1,7 +1,7 @@
 package dev.keelson.raft.traffic;
 
+import dev.keelson.base.meter.Timings;
 import dev.keelson.base.time.Time;
-import dev.keelson.meter.Timings;
 import dev.keelson.raft.PeerFigures;
 import java.util.Map;
 import java.util.TreeMap;

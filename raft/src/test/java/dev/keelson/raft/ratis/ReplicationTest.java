@@ -6,7 +6,7 @@ import static dev.keelson.raft.ratis.TestCluster.putCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.WriteFigures;

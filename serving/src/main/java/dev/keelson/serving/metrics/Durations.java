@@ -1,7 +1,7 @@
 package dev.keelson.serving.metrics;
 
-import dev.keelson.meter.Histogram;
-import dev.keelson.meter.Timings;
+import dev.keelson.base.meter.Histogram;
+import dev.keelson.base.meter.Timings;
 import java.time.Duration;
 import java.util.List;
 

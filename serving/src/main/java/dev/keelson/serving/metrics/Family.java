@@ -1,6 +1,6 @@
 package dev.keelson.serving.metrics;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;

@@ -3,7 +3,7 @@ package dev.keelson.serving.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.metrics.WorkMetrics;
+import dev.keelson.base.meter.Timings;
 import dev.keelson.base.time.Time;
-import dev.keelson.meter.Timings;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.meter.Histogram;
-import dev.keelson.meter.Timings;
+import dev.keelson.base.meter.Histogram;
+import dev.keelson.base.meter.Timings;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Sample;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.Replica;
 import dev.keelson.serving.metrics.Family;

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.metrics;
 
+import dev.keelson.base.meter.Histogram;
+import dev.keelson.base.meter.Timings;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.meter.Histogram;
-import dev.keelson.meter.Timings;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;

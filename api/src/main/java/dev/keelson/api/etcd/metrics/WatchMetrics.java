@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.metrics;
 
+import dev.keelson.base.meter.Timings;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.meter.Timings;
 import dev.keelson.serving.metrics.Family;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.meter.Timings;
+import dev.keelson.base.meter.Timings;
 import java.util.function.LongSupplier;
 
 /**

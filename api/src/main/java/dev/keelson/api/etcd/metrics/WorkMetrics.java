@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.metrics;
 
-import dev.keelson.meter.Timings;
+import dev.keelson.base.meter.Timings;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.call;
 
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.ReplicaFigures;

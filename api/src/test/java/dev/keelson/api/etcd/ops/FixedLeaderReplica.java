@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.ops;
 
 import dev.keelson.api.etcd.call.ReplicaWithoutPeers;
-import dev.keelson.meter.Histogram;
+import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.ReplicaFigures;
 import dev.keelson.raft.ReplicationException;

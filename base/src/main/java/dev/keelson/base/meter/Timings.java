@@ -1,4 +1,4 @@
-package dev.keelson.meter;
+package dev.keelson.base.meter;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
