@@ -33,6 +33,7 @@
     <module>orchestrator/apiserver</module>
     <module>orchestrator/controllers</module>
     <module>orchestrator/scheduler</module>
+    <module>orchestrator/operations</module>
     <module>orchestrator</module>
     <module>orchestrator/integration</module>
     <module>agent/proto</module>
@@ -230,6 +231,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-scheduler</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -28,15 +28,15 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-api</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.davidmoten</groupId>
-      <artifactId>aws-lightweight-client-java</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -86,9 +86,10 @@ final class ArchitectureTest {
           "dev.keelson.raft..", "dev.keelson.store..", "dev.keelson.api..", "dev.keelson.orchestrator..");
 
   @ArchTest
-  static final ArchRule only_programs_join_the_api_server_to_a_member = noClasses()
+  static final ArchRule only_programs_and_operations_use_a_member = noClasses()
       .that().resideInAPackage("dev.keelson.orchestrator..")
-      .and().resideOutsideOfPackages("dev.keelson.orchestrator.program..", "dev.keelson.orchestrator.storage.local..")
+      .and().resideOutsideOfPackages("dev.keelson.orchestrator.program..", "dev.keelson.orchestrator.operations..",
+          "dev.keelson.orchestrator.storage.local..")
       .should().dependOnClassesThat().resideInAPackage("dev.keelson.api.etcd..");
 
   /** It uses the HTTP layer, and the store through an interface. */
@@ -208,7 +209,7 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule only_the_package_s3_uses_the_aws_client =
-      onlyIn("com.github.davidmoten..", "dev.keelson.orchestrator.program.backup.s3..");
+      onlyIn("com.github.davidmoten..", "dev.keelson.orchestrator.operations.backup.s3..");
 
   @ArchTest
   static final ArchRule only_the_package_containerd_reads_toml =

@@ -9,7 +9,7 @@ import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.cluster.Ran;
 import dev.keelson.acceptance.kube.RestoreTarget;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
-import dev.keelson.orchestrator.program.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

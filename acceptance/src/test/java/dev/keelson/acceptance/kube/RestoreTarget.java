@@ -1,11 +1,11 @@
 package dev.keelson.acceptance.kube;
 
 import dev.keelson.api.etcd.offline.Successor;
+import dev.keelson.orchestrator.operations.backup.file.BackupFile;
+import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.file.Contents;
+import dev.keelson.orchestrator.operations.restore.RestoredCluster;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
-import dev.keelson.orchestrator.program.backup.file.BackupFile;
-import dev.keelson.orchestrator.program.backup.file.BackupSecret;
-import dev.keelson.orchestrator.program.backup.file.Contents;
-import dev.keelson.orchestrator.program.restore.RestoredCluster;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -27,7 +27,8 @@ final class EtcdImage {
 
   /** The jars to leave out are listed, so that a new dependency makes the image larger instead of breaking it. */
   private static final Pattern NOT_FOR_THE_STORE = Pattern.compile("("
-      + "keelson-(agent|apiserver|cel|controllers|cri|images|localcluster|model|orchestrator|scheduler|setup)"
+      + "keelson-(agent|apiserver|cel|controllers|cri|images|localcluster|model|operations"
+      + "|orchestrator|scheduler|setup)"
       + "|cel|common|compiler|protobuf|runtime|v1alpha1|antlr4-runtime|auto-value-annotations|re2j|threeten-extra"
       + "|jffi|jnr-[a-z0-9]+|asm(-[a-z]+)?|dnsjava|commons-(codec|compress|io|lang3)"
       + ")-[0-9].*\\.jar");

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.admission.plugin.Choice;
+import dev.keelson.orchestrator.operations.encryption.EncryptionFlags;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.program.audit.AuditFlags;
-import dev.keelson.orchestrator.program.encryption.EncryptionFlags;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.config.LogSettings;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.program.encryption.StandaloneEncryption;
+import dev.keelson.orchestrator.operations.encryption.StandaloneEncryption;
 import dev.keelson.orchestrator.storage.etcd.EtcdEndpoints;
 import dev.keelson.orchestrator.storage.etcd.EtcdEndpoints.ClientCertificate;
 import dev.keelson.orchestrator.storage.etcd.EtcdStore;

@@ -3,7 +3,7 @@ package dev.keelson.setup.backup;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.program.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.keelson.setup.backup;
 
-import dev.keelson.orchestrator.program.backup.BackupFlags;
-import dev.keelson.orchestrator.program.backup.ScheduleFlags;
-import dev.keelson.orchestrator.program.backup.ServerFiles;
+import dev.keelson.orchestrator.operations.backup.BackupFlags;
+import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
+import dev.keelson.orchestrator.operations.backup.ServerFiles;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;

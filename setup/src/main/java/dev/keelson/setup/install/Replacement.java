@@ -2,8 +2,8 @@ package dev.keelson.setup.install;
 
 import dev.keelson.base.file.FileSync;
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.operations.backup.file.Contents;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
-import dev.keelson.orchestrator.program.backup.file.Contents;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.keelson.setup.install;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.program.backup.file.BackupFile;
-import dev.keelson.orchestrator.program.backup.file.BackupSecret;
-import dev.keelson.orchestrator.program.backup.s3.S3Flags;
-import dev.keelson.orchestrator.program.backup.s3.S3Url;
+import dev.keelson.orchestrator.operations.backup.file.BackupFile;
+import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.keelson.setup.install;
 
 import dev.keelson.base.TextFile;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.backup.NamedFiles;
+import dev.keelson.orchestrator.operations.backup.file.Contents;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
-import dev.keelson.orchestrator.program.backup.NamedFiles;
-import dev.keelson.orchestrator.program.backup.file.Contents;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;

@@ -3,7 +3,7 @@ package dev.keelson.setup.remove;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.program.status.ClusterMember;
+import dev.keelson.orchestrator.operations.status.ClusterMember;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package dev.keelson.setup.status;
 
 import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.orchestrator.operations.status.Health;
+import dev.keelson.orchestrator.operations.status.MemberFindings;
+import dev.keelson.orchestrator.operations.status.Report;
+import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.operations.status.Topic;
 import dev.keelson.orchestrator.pki.Kubeconfig;
-import dev.keelson.orchestrator.program.status.Health;
-import dev.keelson.orchestrator.program.status.MemberFindings;
-import dev.keelson.orchestrator.program.status.Report;
-import dev.keelson.orchestrator.program.status.ServerView;
-import dev.keelson.orchestrator.program.status.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.keelson.setup.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.program.status.Topic;
+import dev.keelson.orchestrator.operations.status.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.keelson.setup.status;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.program.status.Health;
-import dev.keelson.orchestrator.program.status.Report;
+import dev.keelson.orchestrator.operations.status.Health;
+import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;

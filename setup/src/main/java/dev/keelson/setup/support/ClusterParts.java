@@ -5,7 +5,7 @@ import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.program.status.MemberRoutes;
+import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.serving.http.client.UrlClient;
 import dev.keelson.setup.config.MachineConfig;

@@ -4,7 +4,7 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.Transport;
-import dev.keelson.orchestrator.program.status.ServerView;
+import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.Target;

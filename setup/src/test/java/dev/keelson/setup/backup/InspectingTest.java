@@ -3,11 +3,11 @@ package dev.keelson.setup.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.client.join.JoinToken;
-import dev.keelson.orchestrator.program.backup.destination.DirectoryTarget;
-import dev.keelson.orchestrator.program.backup.file.BackupSecret;
-import dev.keelson.orchestrator.program.backup.file.BackupWriter;
-import dev.keelson.orchestrator.program.backup.file.Contents;
-import dev.keelson.orchestrator.program.backup.file.Manifest;
+import dev.keelson.orchestrator.operations.backup.destination.DirectoryTarget;
+import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.file.BackupWriter;
+import dev.keelson.orchestrator.operations.backup.file.Contents;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

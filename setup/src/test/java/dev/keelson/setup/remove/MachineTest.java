@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.program.status.ClusterMember;
+import dev.keelson.orchestrator.operations.status.ClusterMember;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

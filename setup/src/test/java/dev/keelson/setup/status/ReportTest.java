@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.program.status.Health;
-import dev.keelson.orchestrator.program.status.MemberFindings;
-import dev.keelson.orchestrator.program.status.Report;
-import dev.keelson.orchestrator.program.status.ServerView;
-import dev.keelson.orchestrator.program.status.VersionFindings;
+import dev.keelson.orchestrator.operations.status.Health;
+import dev.keelson.orchestrator.operations.status.MemberFindings;
+import dev.keelson.orchestrator.operations.status.Report;
+import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.operations.status.VersionFindings;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

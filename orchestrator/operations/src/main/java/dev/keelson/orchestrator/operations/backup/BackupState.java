@@ -1,0 +1,151 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
+import dev.keelson.orchestrator.operations.shared.Records;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * {@code DATA-DIR/member/backup}: the outcome of the last backups, the {@link NamedFiles}, the lock, and temporary
+ * files. It is deleted with the member, so a new or restored one takes a backup at once.
+ */
+public final class BackupState {
+  private static final String DISK = "disk.json";
+  private static final Duration LOCK_RETRY = Duration.ofMillis(200);
+
+  private final Path member;
+  private final Path directory;
+
+  /**
+   * A backup that was read back.
+   *
+   * @param fingerprint of its secret, keys and targets
+   */
+  public record Good(Manifest manifest, String file, long bytes, String fingerprint) {}
+
+  /**
+   * An attempt after which none has succeeded.
+   *
+   * @param saved whether the backup is in its directory, and only its upload or the deletion of old ones failed
+   */
+  public record Failure(String time, String message, boolean saved) {
+    public Failure {
+      var _ = Instant.parse(time);
+    }
+  }
+
+  public BackupState(Path dataDirectory) {
+    this.member = dataDirectory.resolve("member");
+    this.directory = member.resolve("backup");
+  }
+
+  public Optional<Good> lastGood() {
+    return read("last-good.json", Good.class);
+  }
+
+  public Optional<Failure> failure() {
+    return read("failure.json", Failure.class);
+  }
+
+  /** For the holder of the lock. */
+  public Path scratch() {
+    return directory.resolve("scratch");
+  }
+
+  NamedFiles namedFiles() {
+    return read("named-files.json", NamedFiles.class).orElse(NamedFiles.NONE);
+  }
+
+  void record(NamedFiles files) throws IOException {
+    if (!files.equals(namedFiles())) {
+      Files.createDirectories(directory);
+      write("named-files.json", files);
+    }
+  }
+
+  void record(Good good) throws IOException {
+    write("last-good.json", good);
+  }
+
+  void record(Failure failure) throws IOException {
+    write("failure.json", failure);
+  }
+
+  void record(BackupDisk disk) throws IOException {
+    write(DISK, disk);
+  }
+
+  /** Throws a UserError if the last backup in that directory is gone together with its file system. */
+  void requireDisk(Path target) throws IOException {
+    var disk = read(DISK, BackupDisk.class);
+    if (disk.isPresent() && disk.get().isMissingFor(target)
+        && lastGood().filter(good -> Files.exists(Path.of(good.file()))).isEmpty()) {
+      throw new UserError("the disk of the backup directory " + target + " is not mounted at " + disk.get().mountPoint()
+          + ": mount it, or delete " + directory.resolve(DISK) + " to save backups without it");
+    }
+  }
+
+  void clearFailure() throws IOException {
+    Files.deleteIfExists(directory.resolve("failure.json"));
+  }
+
+  /** Waits for another backup of this server. The lock ends with its process. */
+  Closeable lock(Duration limit) throws IOException, InterruptedException {
+    if (!Files.isDirectory(directory)) {
+      giveToServer(Files.createDirectories(directory));
+    }
+    var file = directory.resolve("lock");
+    var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      giveToServer(file);
+      for (long retries = limit.dividedBy(LOCK_RETRY); !tryLock(channel); retries--) {
+        if (retries <= 0) {
+          throw new UserError("another backup of this server is still running: try again when it has finished");
+        }
+        Thread.sleep(LOCK_RETRY);
+      }
+      return channel;
+    } catch (IOException | InterruptedException | RuntimeException failed) {
+      channel.close();
+      throw failed;
+    }
+  }
+
+  private static boolean tryLock(FileChannel channel) throws IOException {
+    try {
+      return channel.tryLock() != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
+    }
+  }
+
+  /** Root may back up a server that another user runs. */
+  private void giveToServer(Path file) throws IOException {
+    if (!Files.getOwner(file).equals(Files.getOwner(member))) {
+      Files.setOwner(file, Files.getOwner(member));
+    }
+  }
+
+  private void write(String name, Object record) throws IOException {
+    Records.write(directory.resolve(name), record);
+    giveToServer(directory.resolve(name));
+  }
+
+  /** A damaged record counts as none, so the next backup replaces it. */
+  private <T> Optional<T> read(String name, Class<T> type) {
+    try {
+      return Records.read(directory.resolve(name), type);
+    } catch (IOException damaged) {
+      return Optional.empty();
+    }
+  }
+}

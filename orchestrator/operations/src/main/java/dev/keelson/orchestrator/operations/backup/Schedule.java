@@ -1,0 +1,131 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
+import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when a server takes a backup. It goes by the time of the last good one, which is on disk, so restarts do not
+ * postpone the next. One thread calls {@link #tick}; any may read.
+ */
+final class Schedule {
+  private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
+
+  private static final Duration RETRY = Duration.ofMinutes(5);
+  /** How long a backup may be due before that is a problem. */
+  private static final Duration GRACE = Duration.ofHours(1);
+
+  private final Duration interval;
+  private final BackupFlags targets;
+  private final Saver saver;
+  private final BackupState state;
+  private final InstantSource clock;
+  private final Consumer<String> failures;
+  private Optional<Failure> reported = Optional.empty();
+  private volatile @Nullable Instant dueSince;
+  /** A failure that is not on disk, because that is full or the lock was not free. */
+  private volatile @Nullable Failure unrecorded;
+
+  /** {@code failures} gets the message of each failed attempt, also of {@code keelson backup save}. */
+  Schedule(Duration interval, BackupFlags targets, Saver saver, BackupState state, InstantSource clock,
+      Consumer<String> failures) {
+    this.interval = interval;
+    this.targets = targets;
+    this.saver = saver;
+    this.state = state;
+    this.clock = clock;
+    this.failures = failures;
+  }
+
+  Duration interval() {
+    return interval;
+  }
+
+  Optional<Good> lastGood() {
+    return state.lastGood();
+  }
+
+  Optional<Failure> failure() {
+    return Optional.ofNullable(unrecorded).or(state::failure);
+  }
+
+  /** Counts from when this process saw it due, so that a machine that was off or suspended is not overdue at once. */
+  boolean isOverdue() {
+    var since = dueSince;
+    return since != null && clock.instant().isAfter(since.plus(GRACE));
+  }
+
+  /** Does what is due. */
+  void tick() throws InterruptedException {
+    report();
+    var due = reason();
+    if (due.isEmpty() || dueSince == null) {
+      dueSince = due.isEmpty() ? null : clock.instant();
+    }
+    var failure = failure();
+    var pause = RETRY.compareTo(interval) < 0 ? RETRY : interval;
+    if (failure.isPresent() ? hasPassed(pause, Instant.parse(failure.get().time())) : due.isPresent()) {
+      attempt();
+      report();
+    }
+  }
+
+  private void attempt() throws InterruptedException {
+    var before = state.failure();
+    unrecorded = null;
+    try (var _ = saver.lock(GRACE)) {
+      // The command that held the lock may have saved one.
+      var failure = state.failure();
+      var reason = reason().or(() -> failure.filter(last -> !last.saved()).map(_ -> "scheduled"));
+      if (reason.isPresent()) {
+        LOG.info("Saved the backup {}", saver.save(targets, reason.get(), true).location());
+      } else if (failure.isPresent()) {
+        // A new backup for each failed upload would push the older ones out of the directory.
+        saver.distribute(targets, lastGood().orElseThrow().manifest(), true);
+      }
+      dueSince = null;
+    } catch (IOException | UserError failed) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (state.failure().equals(before)) {
+        unrecorded = new Failure(clock.instant().toString(), Causes.of(failed), false);
+      }
+    }
+  }
+
+  /** Why a backup is due; empty if none is. */
+  private Optional<String> reason() {
+    var last = lastGood().filter(good -> Files.exists(Path.of(good.file())));
+    if (last.isEmpty() || hasPassed(interval, last.get().manifest().taken())) {
+      return Optional.of("scheduled");
+    }
+    return saver.fingerprint(targets).filter(now -> !now.equals(last.get().fingerprint())).map(_ -> "change");
+  }
+
+  /** Also if the clock has been set back by that much. */
+  private boolean hasPassed(Duration time, Instant since) {
+    return Duration.between(since, clock.instant()).abs().compareTo(time) >= 0;
+  }
+
+  private void report() {
+    var failure = failure();
+    if (failure.isPresent() && !failure.equals(reported)) {
+      LOG.warn("Failed to back up this server; will retry: {}", failure.get().message());
+      failures.accept(failure.get().message());
+    }
+    reported = failure;
+  }
+}

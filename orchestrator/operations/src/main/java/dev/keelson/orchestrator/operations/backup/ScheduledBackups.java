@@ -1,0 +1,73 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.event.EventSource;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.client.event.EventWriter;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link Schedule} in {@code keelson server}, and publishes its state.
+ *
+ * @param name the server's, which is also that of its node
+ */
+public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String name, InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+
+  private static final User SELF =
+      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
+  /** Also the time from the start to the first backup, which would otherwise slow the start down. */
+  private static final Duration TICK = Duration.ofMinutes(1);
+
+  public void start(RunningMember member, ApiServer server, Closer closing) {
+    var client = (RestClient) server.client(SELF);
+    var events = closing.add(EventWriter.start(client, clock)).recorder(new EventSource("keelson-backup", name));
+    var node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
+    node.putObject("metadata").put("name", name).put("uid", name); // as in the events of a kubelet
+    var saver = new Saver(files, member.kv()::state, new DiskSpace(files.dataDirectory()), clock, LOG::info);
+    var state = new BackupState(files.dataDirectory());
+    try {
+      state.record(flags.namedFiles());
+    } catch (IOException unwritable) { // a server with a full disk has to start
+      LOG.warn("Backups may lack files that flags name, until the next start: {}", Causes.of(unwritable));
+    }
+    var schedule = new Schedule(flags.interval(), flags.targets(), saver, state, clock,
+        message -> events.record(node, EventType.WARNING, "BackupFailed", "Backup failed: " + message));
+    var report = new BackupReport(schedule, clock);
+    member.reports().extend(report::addTo);
+    server.work().add(report.families());
+    if (flags.interval().isPositive()) {
+      // Not a virtual thread: it compresses and reads RocksDB for a long time.
+      var thread = Thread.ofPlatform().daemon().name("backup").start(() -> run(schedule, client));
+      closing.add(thread::interrupt);
+    }
+  }
+
+  private void run(Schedule schedule, RestClient client) {
+    try {
+      while (true) {
+        Thread.sleep(TICK.compareTo(schedule.interval()) < 0 ? TICK : schedule.interval());
+        try {
+          files.ensureSecret(client);
+          schedule.tick();
+        } catch (RuntimeException failed) {
+          LOG.warn("Failed to check whether a backup is due; will retry", failed);
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

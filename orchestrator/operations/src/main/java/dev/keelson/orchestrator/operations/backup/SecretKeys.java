@@ -1,0 +1,50 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import dev.keelson.api.etcd.backup.StoreState;
+import dev.keelson.base.TextFile;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.encryption.EncryptionConfig;
+import dev.keelson.orchestrator.encryption.KeySearch;
+import dev.keelson.orchestrator.operations.backup.file.Contents;
+import dev.keelson.orchestrator.pki.SharedKeyFiles;
+import dev.keelson.orchestrator.storage.Stored;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Checks that a backup can decrypt its Secrets. A running server has its keys in memory, and misses no file. */
+final class SecretKeys {
+  private static final String SECRETS = "/registry/secrets/";
+  private static final String AFTER_SECRETS = "/registry/secrets0";
+
+  private SecretKeys() {}
+
+  /** Throws a {@link UserError} if a key is missing. {@code contents} were read before {@code store} was opened. */
+  static void require(Contents contents, StoreState store, Path certDir) throws IOException {
+    var texts = new ArrayList<>(contents.named().values());
+    texts.add(contents.keys().getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
+    var now = SharedKeyFiles.read(certDir);
+    if (!Objects.equals(now.get(SharedKeyFiles.GENERATION), contents.keys().get(SharedKeyFiles.GENERATION))) {
+      // A key that a rotation has added since is in the store before the first Secret that it encrypts.
+      texts.add(now.getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
+    }
+    var search = new KeySearch(texts.stream().flatMap(SecretKeys::config).toList());
+    store.forEach(SECRETS, AFTER_SECRETS, (key, value) -> search.add(new Stored(key, value, 0)));
+    search.missing().ifPresent(key -> {
+      throw new UserError("Secrets are encrypted with the " + key + ", which this server's files lack, so a backup"
+          + " could not be restored: copy " + certDir.resolve(SharedKeyFiles.ENCRYPTION) + ", or the file in"
+          + " --encryption-provider-config, from another server or an earlier backup");
+    });
+  }
+
+  /** Empty for the other files that flags name, and for a damaged one. */
+  private static Stream<EncryptionConfig> config(String text) {
+    try {
+      return text.contains("providers") ? Stream.of(EncryptionConfig.parse(new TextFile("", text))) : Stream.empty();
+    } catch (IOException other) {
+      return Stream.empty();
+    }
+  }
+}

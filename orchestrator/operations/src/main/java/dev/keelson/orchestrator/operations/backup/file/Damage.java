@@ -1,0 +1,18 @@
+package dev.keelson.orchestrator.operations.backup.file;
+
+import dev.keelson.base.UserError;
+
+/** The sentences for a backup that is no longer as it was written. */
+final class Damage {
+  private static final String REMEDY = "copy it again from where it was saved, or use another backup";
+
+  private Damage() {}
+
+  static UserError truncated(String name) {
+    return new UserError(name + " is truncated: " + REMEDY);
+  }
+
+  static UserError changed(String name) {
+    return new UserError(name + " is damaged (its content does not match its checksum): " + REMEDY);
+  }
+}

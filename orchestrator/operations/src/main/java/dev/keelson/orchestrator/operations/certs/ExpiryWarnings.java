@@ -1,0 +1,51 @@
+package dev.keelson.orchestrator.operations.certs;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns of a server's certificates that expire soon and do not renew themselves.
+ *
+ * @param server its name, which is also that of its Node if it has one
+ */
+public record ExpiryWarnings(
+    String server, ServerCertificates certificates, EventRecorder events, InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(ExpiryWarnings.class);
+  private static final Duration AHEAD = Duration.ofDays(30);
+
+  /** Events are deleted after an hour. */
+  private static final Duration PERIOD = Duration.ofMinutes(50);
+
+  /** Checks now and then regularly, until the result is closed. */
+  public AutoCloseable start() {
+    return Thread.ofVirtual().name("expiry-warnings").start(() -> {
+      try {
+        while (true) {
+          check();
+          Thread.sleep(PERIOD);
+        }
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    })::interrupt;
+  }
+
+  void check() {
+    var now = clock.instant();
+    var node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
+    node.putObject("metadata").put("name", server).put("uid", server); // kubectl finds a node's events by this uid
+    for (var each : certificates.list()) {
+      each.expires().filter(end -> !each.renewsItself() && end.isBefore(now.plus(AHEAD))).ifPresent(end -> {
+        var message = "Certificate " + each.file() + " of server " + server
+            + (end.isAfter(now) ? " expires at " : " expired at ") + end + ": " + each.remedy();
+        LOG.warn("{}", message);
+        events.record(node, EventType.WARNING, "CertificateExpiring", message);
+      });
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.keelson.orchestrator.operations.certs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.object.RootCertificates;
+import dev.keelson.orchestrator.pki.AuthorityRotation;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.ClusterKeys;
+import dev.keelson.orchestrator.pki.Issuer;
+import dev.keelson.orchestrator.pki.KeyRotation;
+import dev.keelson.orchestrator.pki.NodeRotation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The CAs, and the objects that publish them.
+ *
+ * @param url of this server, for {@code cluster-info}
+ */
+record RotatedAuthorities(ApiClient client, Supplier<ClusterKeys> keys, String url, InstantSource clock)
+    implements RotatedKey {
+  private static final ObjectKey AUTHENTICATION = new ObjectKey("kube-system", "extension-apiserver-authentication");
+  private static final String PROXIES = "requestheader-client-ca-file";
+
+  @Override
+  public String command() {
+    return RotationRoutes.AUTHORITIES;
+  }
+
+  @Override
+  public List<String> operatorFlags() {
+    return List.of("client-ca-file", "tls-cert-file", "root-ca-file", "cluster-signing-cert-file");
+  }
+
+  @Override
+  public KeyRotation files() {
+    return new AuthorityRotation(new Issuer(clock, new SecureRandom()), clock);
+  }
+
+  @Override
+  public NodeRotation nodes() {
+    return NodeRotation.AUTHORITIES;
+  }
+
+  @Override
+  public String id() {
+    return NodeRotation.id(keys.get().rootAuthorities());
+  }
+
+  @Override
+  public List<String> publish(KeyRotation.Stage stage) throws IOException {
+    var now = keys.get();
+    var pem = Certificates.pem(now.rootAuthorities());
+    var tokens = new JoinTokens(client, url, now.rootAuthorities(), clock);
+    tokens.replaceAuthorities();
+    tokens.letNodesRead("keelson:authorities", NodeRotation.AUTHORITIES_PATH);
+    var published = Selection.ofFields("metadata.name=" + RootCertificates.NAME);
+    for (var map : client.list(ResourceTypes.CONFIG_MAPS, published).items()) {
+      Fields.put(client, ResourceTypes.CONFIG_MAPS, map, "/data", Map.of("ca.crt", pem));
+    }
+    var encoded = Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+    for (var secret : RotatedTokenKey.tokenSecrets(client)) {
+      Fields.put(client, ResourceTypes.SECRETS, secret, "/data", Map.of("ca.crt", encoded));
+    }
+    var authentication = client.find(ResourceTypes.CONFIG_MAPS, AUTHENTICATION);
+    if (authentication.isPresent()) {
+      tellAggregatedServers(authentication.get(), now, stage);
+    }
+    return List.of();
+  }
+
+  /** Other servers may have added CAs of the operator's, which stay. */
+  private void tellAggregatedServers(ObjectNode map, ClusterKeys now, KeyRotation.Stage stage) throws IOException {
+    var kept = Certificates.parse(map.path("data").path(PROXIES).asText(""), AUTHENTICATION.name()).stream()
+        .filter(each -> stage != KeyRotation.Stage.NONE
+            || !each.getSubjectX500Principal().getName().matches("CN=front-proxy-ca(@\\d+)?"));
+    var proxies = Stream.concat(now.frontProxy().authorities().stream(), kept).distinct().toList();
+    Fields.put(client, ResourceTypes.CONFIG_MAPS, map, "/data",
+        Map.of("client-ca-file", Certificates.pem(now.clientAuthorities()), PROXIES, Certificates.pem(proxies)));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.keelson.orchestrator.operations.certs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.operations.shared.KeyHandover;
+import dev.keelson.orchestrator.pki.KeyRotation.Stage;
+import dev.keelson.orchestrator.pki.NodeRotation;
+import dev.keelson.orchestrator.pki.SharedKeyFiles;
+import dev.keelson.orchestrator.status.Refusals;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Takes the rotation of one key as far as it can go now. It never waits and keeps no state, so any server can continue.
+ * Servers and nodes that are down do not hold up a rotation, but they do hold up the retirement of the old key.
+ */
+record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient client) {
+  /**
+   * The nodes that do not use the present keys.
+   *
+   * @param expected those that should soon
+   * @param absent those that are not Ready, or whose kubeconfig is the operator's
+   */
+  private record Laggards(List<String> expected, List<String> absent) {}
+
+  boolean hasBegun() throws IOException {
+    return stage() != Stage.NONE;
+  }
+
+  /** Generates a new key, unless a rotation is in progress. */
+  void begin() throws IOException {
+    change(Stage.NONE, key.files()::trust);
+  }
+
+  /** Makes the new key the one that signs, and has everything signed with it. */
+  RotationProgress advance() throws IOException {
+    // The stage first: servers have reached it if none is behind afterwards.
+    if (stage() == Stage.TRUSTING) {
+      var waiting = runningServers();
+      if (waiting.isPresent()) {
+        return waiting.get();
+      }
+      var _ = key.publish(Stage.TRUSTING);
+      change(Stage.TRUSTING, key.files()::sign);
+    }
+    return spread(false);
+  }
+
+  /** Retires the old key; with {@code force}, also if servers or nodes depend on it. */
+  RotationProgress finish(boolean force) throws IOException {
+    var stage = stage();
+    if (stage == Stage.TRUSTING) {
+      throw Refusals.badRequest("the old key still signs: run \"keelson certs " + key.command() + "\" first");
+    }
+    if (stage == Stage.SIGNING) {
+      var waiting = runningServers().or(() -> force ? Optional.empty() : dependents());
+      if (waiting.isPresent()) {
+        return waiting.get();
+      }
+      change(Stage.SIGNING, key.files()::retire);
+    }
+    return spread(force);
+  }
+
+  private Optional<RotationProgress> dependents() {
+    var servers = servers(false);
+    var nodes = askNodes();
+    if (!servers.isEmpty() || !nodes.absent().isEmpty()) {
+      throw Refusals.badRequest("the old key is still needed by " + (servers.isEmpty()
+          ? RotationProgress.named("node", nodes.absent()) : RotationProgress.named("server", servers))
+          + ": start or remove what is down, or add --force, after which it may have to join again");
+    }
+    return RotationProgress.waiting("node", nodes.expected());
+  }
+
+  private RotationProgress spread(boolean force) throws IOException {
+    var stage = stage();
+    var waiting = runningServers();
+    if (waiting.isPresent()) {
+      return waiting.get();
+    }
+    var notes = new ArrayList<>(key.publish(stage));
+    var nodes = askNodes();
+    var servers = servers(false);
+    if (!force && !nodes.expected().isEmpty()) {
+      return new RotationProgress(RotationProgress.named("node", nodes.expected()), notes);
+    }
+    if (!servers.isEmpty()) {
+      notes.add("Not updated yet, because down: " + RotationProgress.named("server", servers) + ".");
+    }
+    if (!nodes.absent().isEmpty()) {
+      notes.add("Not updated yet, because not Ready or started with --kubeconfig: "
+          + RotationProgress.named("node", nodes.absent()) + ".");
+    }
+    return new RotationProgress("", notes);
+  }
+
+  private Stage stage() throws IOException {
+    handover.catchUp();
+    return key.files().stage(SharedKeyFiles.read(certDir));
+  }
+
+  private void change(Stage from, KeyHandover.Change step) throws IOException {
+    handover.publish(files -> key.files().stage(files) == from ? step.of(files) : Map.of());
+  }
+
+  private Optional<RotationProgress> runningServers() {
+    return RotationProgress.waiting("server", servers(true));
+  }
+
+  private List<String> servers(boolean connected) {
+    return handover.behind().stream().filter(server -> server.connected() == connected)
+        .map(KeyHandover.Server::name).toList();
+  }
+
+  private Laggards askNodes() {
+    var id = key.id();
+    var laggards = new Laggards(new ArrayList<>(), new ArrayList<>());
+    for (var node : client.list(ResourceTypes.NODES, Selection.ALL, Rotation::trim).items()) {
+      Fields.put(client, ResourceTypes.NODES, node, "/metadata/annotations",
+          Map.of(key.nodes().wantedAnnotation(), id));
+      var used = key.nodes().used(node);
+      if (!used.equals(id)) {
+        (isReady(node) && !used.equals(NodeRotation.UNMANAGED) ? laggards.expected() : laggards.absent())
+            .add(Metadata.name(node));
+      }
+    }
+    return laggards;
+  }
+
+  private static void trim(ObjectNode node) {
+    node.withObjectProperty("status").retain("conditions");
+    Metadata.of(node).remove("managedFields");
+  }
+
+  private static boolean isReady(ObjectNode node) {
+    return node.at("/status/conditions").valueStream()
+        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.keelson.orchestrator.operations.certs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.api.etcd.local.MemberReports;
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.operations.shared.KeyHandover;
+import dev.keelson.orchestrator.operations.shared.Records;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.NodeRotation;
+import dev.keelson.orchestrator.pki.TokenKeyRotation;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The routes of {@code keelson certs}, and the one from which nodes get the CAs. Any thread.
+ *
+ * @param olderMember raises the store's data format, or else says which member prevents that
+ * @param otherReports those of the other members that respond, by name
+ */
+public record RotationRoutes(ServerCertificates certificates, KeyHandover handover,
+    Supplier<Optional<String>> olderMember, Supplier<Map<String, ObjectNode>> otherReports) {
+  /** Followed by the subcommand. POST takes a {@link Request}, and returns a {@link RotationProgress}. */
+  public static final String PATH = "/keelson/v1/certs/";
+
+  public static final String AUTHORITIES = "rotate-ca";
+  public static final String TOKEN_KEY = "rotate-service-account-key";
+
+  /** In a member's report: by subcommand, a flag of that server that rules the rotation out. */
+  private static final String OWN_FILES = "ownKeyFiles";
+
+  /** A client sends {@code BEGIN} until it has a response, and then {@code CONTINUE} until the step is done. */
+  public enum Step { BEGIN, CONTINUE, FINISH, FORCE_FINISH }
+
+  /** What a client asks for. */
+  public record Request(Step step) {}
+
+  /** Adds the routes to the server at {@code url}, and its flags to its report; {@code client} may do everything. */
+  public void addTo(ApiServer server, MemberReports reports, ApiClient client, String url, InstantSource clock) {
+    for (var key : List.of(new RotatedAuthorities(client, server.keys(), url, clock),
+        new RotatedTokenKey(client, server.keys(), new TokenKeyRotation()))) {
+      var rotation = new Rotation(key, handover, certificates.certDir(), client);
+      server.routes().add("POST", PATH + key.command(), call -> reply(call, take(rotation, step(call))));
+      reports.extend(report -> report(key, report));
+    }
+    server.routes().add("GET", NodeRotation.AUTHORITIES_PATH,
+        call -> reply(call, Map.of("authorities", Certificates.pem(server.keys().get().rootAuthorities()))));
+  }
+
+  private static Step step(ApiCall call) {
+    return Records.decode(call.http().body(), Request.class).orElseThrow(() -> Refusals.badRequest(
+        "the request is malformed: use the same version of keelson as the server")).step();
+  }
+
+  void report(RotatedKey key, ObjectNode report) {
+    try {
+      obstacle(key).ifPresent(flag -> report.withObjectProperty(OWN_FILES).put(key.command(), flag));
+    } catch (IOException unreadable) {
+      // The rest of the report is still needed, and "keelson certs" names the file.
+    }
+  }
+
+  private Optional<String> operatorFlag(RotatedKey key) {
+    return key.operatorFlags().stream().filter(flag -> certificates.flags().apply(flag).isPresent()).findFirst();
+  }
+
+  /** A flag of this server with which a rotation must not begin. */
+  private Optional<String> obstacle(RotatedKey key) throws IOException {
+    var flag = operatorFlag(key);
+    return flag.isEmpty() && key.command().equals(AUTHORITIES) ? certificates.flagOfRotatedAuthority() : flag;
+  }
+
+  /** Such a server would keep its key while the others change theirs. One that is down holds up no rotation. */
+  private void checkOtherServers(RotatedKey key) {
+    otherReports.get().forEach((name, report) -> {
+      var flag = report.path(OWN_FILES).path(key.command()).asText("");
+      if (!flag.isEmpty()) {
+        throw ownFile("the server " + name, flag);
+      }
+    });
+  }
+
+  RotationProgress take(Rotation rotation, Step step) {
+    try {
+      var ownFlag = step == Step.BEGIN ? obstacle(rotation.key()) : operatorFlag(rotation.key());
+      if (ownFlag.isPresent()) {
+        throw ownFile("this server", ownFlag.get());
+      }
+      if (step == Step.BEGIN) {
+        if (!rotation.hasBegun()) {
+          checkOtherServers(rotation.key());
+        }
+        olderMember.get().ifPresent(obstacle -> {
+          throw Refusals.badRequest("cannot rotate keys yet: " + obstacle);
+        });
+        rotation.begin();
+      }
+      return step == Step.BEGIN || step == Step.CONTINUE ? rotation.advance()
+          : rotation.finish(step == Step.FORCE_FINISH);
+    } catch (IOException failed) {
+      throw Refusals.badRequest("failed to change the keys in " + certificates.certDir() + ": " + Causes.of(failed));
+    }
+  }
+
+  private static Refusal ownFile(String server, String flag) {
+    return Refusals.badRequest(server + " uses your own file in --" + flag + ", which keelson does not rotate:"
+        + " remove the flag, or replace the keys on each server yourself");
+  }
+
+  private static void reply(ApiCall call, Object record) {
+    call.replyBytes(200, "application/json", Records.encode(record));
+  }
+}

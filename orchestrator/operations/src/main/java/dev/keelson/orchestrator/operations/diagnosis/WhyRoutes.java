@@ -1,0 +1,121 @@
+package dev.keelson.orchestrator.operations.diagnosis;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.authz.Attributes;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.InformerPool;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.operations.diagnosis.service.PacketPath;
+import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts;
+import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.scheduler.LiveExplainer;
+import dev.keelson.orchestrator.scheduler.explain.Explanation;
+import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.value.Names;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Serves explanations. Objects are read as the user, except for the state that the scheduler's filters need. */
+public final class WhyRoutes {
+  public static final String POD = "/keelson/v1/why/pod";
+  public static final String SERVICE = "/keelson/v1/why/service";
+
+  private final ApiServer server;
+  private final LiveExplainer explainer;
+  private final ClusterNetwork network;
+  private final ReadSlots slots = new ReadSlots();
+
+  /** Loaded by the first request, not at the server's start. */
+  private static final class Json {
+    static final ObjectMapper MAPPER = new ObjectMapper();
+  }
+
+  private interface Route {
+    Object explain(ApiCall call) throws InterruptedException;
+  }
+
+  private WhyRoutes(ApiServer server, LiveExplainer explainer, ClusterNetwork network) {
+    this.server = server;
+    this.explainer = explainer;
+    this.network = network;
+  }
+
+  /** Closing the result releases the informers. */
+  public static AutoCloseable addTo(
+      ApiServer server, InformerPool informers, SchedulerConfiguration scheduler, ClusterNetwork network) {
+    var added = new WhyRoutes(server, new LiveExplainer(informers, scheduler), network);
+    server.routes().addSelfAuthorizing("GET", POD, call -> reply(call, added::pod))
+        .addSelfAuthorizing("GET", SERVICE, call -> reply(call, added::service));
+    return added.explainer;
+  }
+
+  private Explanation pod(ApiCall call) throws InterruptedException {
+    var client = server.client(call.user());
+    var pod = slots.run(() -> client.get(ResourceTypes.PODS, key(call, "namespace", "name")));
+    if (!pod.path("spec").path("nodeName").asText("").isEmpty() || Metadata.isDeleting(pod) || PodPhase.isEnded(pod)) {
+      return slots.run(() -> PodProgress.explain(pod, events(call.user(), client, pod)));
+    }
+    // Holds no slot: the explainer reads from informers, and has its own queue.
+    return explainer.explain(pod,
+        mayList(call.user(), ResourceTypes.NODES, "") && mayList(call.user(), ResourceTypes.PODS, ""));
+  }
+
+  private List<ObjectNode> events(User user, ApiClient client, ObjectNode pod) {
+    var namespace = Metadata.namespace(pod);
+    var selection = new Selection(namespace, "", "involvedObject.uid=" + Metadata.uid(pod));
+    return mayList(user, ResourceTypes.EVENTS, namespace)
+        ? client.list(ResourceTypes.EVENTS, selection).items() : List.of();
+  }
+
+  private boolean mayList(User user, ResourceType type, String namespace) {
+    return server.access().allows(Attributes.ofResource(user, "list", type.group(), type.plural(), namespace, ""));
+  }
+
+  private Object service(ApiCall call) throws InterruptedException {
+    return slots.run(() -> PacketPath.of(facts(call), network));
+  }
+
+  private ServiceFacts facts(ApiCall call) {
+    var client = server.client(call.user());
+    var service = client.get(ResourceTypes.SERVICES, key(call, "namespace", "name"));
+    var source = Optional.of(call).filter(_ -> !call.query().text("from").isEmpty())
+        .map(_ -> client.get(ResourceTypes.PODS,
+            key(call, call.query().text("fromNamespace").isEmpty() ? "namespace" : "fromNamespace", "from")));
+    return ServiceFacts.read(client, service, source);
+  }
+
+  /** Both become segments of an API path, so they are checked first. */
+  private static ObjectKey key(ApiCall call, String namespace, String name) {
+    var key = new ObjectKey(call.query().text(namespace), call.query().text(name));
+    check(namespace, Names.label(key.namespace()));
+    check(name, Names.subdomain(key.name()));
+    return key;
+  }
+
+  private static void check(String parameter, List<String> problems) {
+    if (!problems.isEmpty()) {
+      throw Refusals.badRequest("the query parameter " + parameter + " is missing or invalid: " + problems.getFirst());
+    }
+  }
+
+  private static void reply(ApiCall call, Route route) {
+    try {
+      call.replyBytes(200, "application/json",
+          Json.MAPPER.valueToTree(route.explain(call)).toString().getBytes(StandardCharsets.UTF_8));
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw Refusals.unavailable("the request was cancelled");
+    }
+  }
+}

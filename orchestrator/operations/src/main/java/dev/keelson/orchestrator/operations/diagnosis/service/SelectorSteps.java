@@ -1,0 +1,118 @@
+package dev.keelson.orchestrator.operations.diagnosis.service;
+
+import static dev.keelson.orchestrator.operations.diagnosis.service.Step.count;
+import static dev.keelson.orchestrator.operations.diagnosis.service.Step.item;
+import static dev.keelson.orchestrator.operations.diagnosis.service.Step.target;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.operations.diagnosis.service.Step.Item;
+import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
+import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.selector.Requirement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The steps from a Service to its pods: the selector and the target ports. */
+final class SelectorSteps {
+  private static final String SELECTOR = "Selector";
+  private static final String PORTS = "Target ports";
+  /** Leaves room for near misses. */
+  private static final int MATCHES_SHOWN_MAX = 5;
+
+  private SelectorSteps() {}
+
+  static List<Step> of(ServiceFacts facts) {
+    if (!facts.hasSelector()) {
+      return List.of(Step.of(SELECTOR, State.FINE, "No selector: the endpoints are managed by a user or a controller"));
+    }
+    if (facts.pods().isEmpty()) {
+      return List.of(Step.forbidden(SELECTOR, "pods", facts.namespace().name()));
+    }
+    var selector = LabelSelector.ofLabels(facts.spec().path("selector"));
+    var live = facts.pods().get().stream().filter(pod -> !PodPhase.isEnded(pod)).toList();
+    var matching = live.stream().filter(pod -> selector.matches(labels(pod))).toList();
+    var misses = live.stream().flatMap(pod -> nearMiss(selector, pod, matching.isEmpty()).stream()).toList();
+    if (matching.isEmpty()) {
+      return List.of(Step.of(SELECTOR, State.BROKEN, "No pod matches the selector " + selector).with(misses)
+          .remedy("Correct the selector, or start pods with these labels in " + facts.namespace().name() + ".",
+              facts.target()), Step.of(PORTS, State.SKIPPED, "No pods to check"));
+    }
+    var items = matching.stream().limit(MATCHES_SHOWN_MAX).map(pod -> item(addresses(pod), target("Pod", pod)));
+    return List.of(Step.of(SELECTOR, State.FINE, selector + " matches " + count(matching.size(), "pod"))
+        .with(Stream.concat(items, misses.stream()).toList()), targetPorts(facts, matching));
+  }
+
+  private static JsonNode labels(ObjectNode pod) {
+    return pod.path("metadata").path("labels");
+  }
+
+  private static String addresses(ObjectNode pod) {
+    return "has " + pod.path("status").path("podIPs").path(0).path("ip").asText("no address yet");
+  }
+
+  /**
+   * A pod that fails one requirement. For a selector with a single requirement, that is every other pod; so one counts
+   * only if nothing matches, and if it has the key, or the value under another key.
+   */
+  private static Optional<Item> nearMiss(LabelSelector selector, ObjectNode pod, boolean nothingMatches) {
+    var unmet = selector.requirements().stream()
+        .filter(each -> !new LabelSelector(List.of(each)).matches(labels(pod))).toList();
+    if (unmet.size() != 1) {
+      return Optional.empty();
+    }
+    var similar = similar(unmet.getFirst(), labels(pod));
+    if (selector.requirements().size() == 1 && (!nothingMatches || similar.isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(item("nearly matches: it "
+        + similar.map(label -> "has " + label + " instead of ").orElse("lacks ") + unmet.getFirst(),
+        target("Pod", pod)));
+  }
+
+  private static Optional<String> similar(Requirement wanted, JsonNode labels) {
+    return labels.has(wanted.key()) ? Optional.of(wanted.key() + "=" + labels.path(wanted.key()).asText())
+        : labels.propertyStream().filter(label -> wanted.values().contains(label.getValue().asText())).findFirst()
+            .map(label -> label.getKey() + "=" + label.getValue().asText());
+  }
+
+  private static Step targetPorts(ServiceFacts facts, List<ObjectNode> pods) {
+    var declared = pods.stream().map(Port::declared).toList();
+    var steps = facts.spec().path("ports").valueStream().map(port -> targetPort(facts, port, declared)).toList();
+    if (steps.size() <= 1) {
+      return steps.isEmpty() ? Step.of(PORTS, State.FINE, "The Service has no ports") : steps.getFirst();
+    }
+    var worst = steps.stream().max(Comparator.comparing(Step::state)).orElseThrow();
+    return (worst.state() == State.FINE ? Step.of(PORTS, State.FINE, count(steps.size(), "target port")) : worst)
+        .with(steps.stream().map(step -> item(step.summary())).toList());
+  }
+
+  private static Step targetPort(ServiceFacts facts, JsonNode port, List<List<Port>> declared) {
+    var target = port.path("targetPort");
+    var protocol = Port.of(port).protocol();
+    var wanted = target.asText() + "/" + protocol;
+    long having = declared.stream().filter(ports -> ports.stream().anyMatch(each -> target.isTextual()
+        ? each.isNamed(target.asText(), protocol)
+        : each.number() == target.asInt() && each.protocol().equals(protocol))).count();
+    if (having == declared.size()) {
+      return Step.of(PORTS, State.FINE, "The pods declare port " + wanted);
+    }
+    var others = declared.stream().flatMap(List::stream).distinct().map(Port::toString)
+        .collect(Collectors.joining(", "));
+    if (target.isTextual()) {
+      return Step.of(PORTS, having == 0 ? State.BROKEN : State.WARNING, (having == 0 ? "No pod has"
+          : "Only " + having + " of " + declared.size() + " pods have") + " a port named " + wanted)
+          .remedy("Give a container port this name, or change the targetPort"
+              + (others.isEmpty() ? " to a number." : " to one of " + others + "."), facts.target());
+    }
+    // Declaring a port is optional, so only other declared ports are a sign of a mistake.
+    return others.isEmpty() || having > 0
+        ? Step.of(PORTS, State.FINE, "The pods must listen on port " + wanted + ", which not all of them declare")
+        : Step.of(PORTS, State.WARNING, "The target port is " + wanted + ", but the pods declare " + others)
+            .remedy("Set the targetPort to the port that the pods listen on.", facts.target());
+  }
+}

@@ -1,0 +1,48 @@
+package dev.keelson.orchestrator.operations.encryption;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.encryption.Encryption;
+import dev.keelson.orchestrator.encryption.EncryptionConfig;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The encryption of {@code keelson apiserver}, which knows nothing about other servers. */
+public final class StandaloneEncryption {
+  private static final Logger LOG = LoggerFactory.getLogger(StandaloneEncryption.class);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private StandaloneEncryption() {}
+
+  /**
+   * Returns the store for the API server. With a configuration, it waits until the store responds. Without one, the
+   * server starts while the store is down, and requests for encrypted objects fail with the cause.
+   *
+   * @throws UserError if it has objects whose key is missing
+   */
+  public static ObjectStore open(EncryptionFlags flags, Path certDir, ObjectStore raw, InstantSource clock,
+      Closer closing) throws IOException, InterruptedException {
+    var encryption = closing.add(new Encryption(raw, clock));
+    encryption.use(flags.read(certDir));
+    if (encryption.config().equals(EncryptionConfig.NONE)) {
+      return encryption.store();
+    }
+    for (; ; Thread.sleep(PAUSE)) {
+      try {
+        encryption.missingKey().ifPresent(sentence -> {
+          throw new UserError(sentence);
+        });
+        flags.follow(encryption, _ -> {}, closing);
+        return encryption.store();
+      } catch (Refusal silent) {
+        LOG.info("Waiting for the store: {}", silent.text());
+      }
+    }
+  }
+}

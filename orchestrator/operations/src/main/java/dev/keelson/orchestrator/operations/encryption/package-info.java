@@ -1,0 +1,12 @@
+/**
+ * Encryption at rest in the programs: its flags, the checks at the start, and the rotation of a cluster's key.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.operations.encryption.ServerEncryption}. The state of a rotation is the
+ * cluster's key file, so any server can continue it.
+ *
+ * <p>Must not know: ciphers, the content of objects.
+ */
+@NullMarked
+package dev.keelson.orchestrator.operations.encryption;
+
+import org.jspecify.annotations.NullMarked;

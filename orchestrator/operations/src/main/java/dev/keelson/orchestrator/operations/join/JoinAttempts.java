@@ -1,0 +1,102 @@
+package dev.keelson.orchestrator.operations.join;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.join.ClusterDiscovery;
+import dev.keelson.orchestrator.client.join.DiscoveredCluster;
+import dev.keelson.orchestrator.client.join.JoinSession;
+import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.ServerJoinClient;
+import dev.keelson.orchestrator.operations.shared.Records;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks a cluster to add this server, until it does, refuses, or has kept it waiting for too long. One thread. */
+final class JoinAttempts {
+  private static final Logger LOG = LoggerFactory.getLogger(JoinAttempts.class);
+
+  /** The first server may have been started at the same time. */
+  private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(15);
+
+  /** Another learner may have gigabytes to receive. */
+  private static final Duration QUEUE_PATIENCE = Duration.ofMinutes(15);
+
+  /** Enough for an election, or for a server to restart. */
+  private static final Duration FAILURE_PATIENCE = Duration.ofSeconds(45);
+
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  private final JoinTicket ticket;
+  private final InstantSource clock;
+  private final Instant begun;
+  private Instant lastHealthy;
+  private String lastReason = "";
+
+  JoinAttempts(JoinTicket ticket, InstantSource clock) {
+    this.ticket = ticket;
+    this.clock = clock;
+    this.begun = clock.instant();
+    this.lastHealthy = begun;
+  }
+
+  /** Throws {@link UserError} with the cluster's reason. */
+  JoinGrant run(JoinRequest request) throws InterruptedException {
+    while (true) {
+      var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_PATIENCE);
+      try {
+        return ask(cluster, request);
+      } catch (Unreachable lost) {
+        pause("the connection to " + cluster.server() + " was lost: check that server, and try again", false);
+      }
+    }
+  }
+
+  private JoinGrant ask(DiscoveredCluster cluster, JoinRequest request) throws InterruptedException {
+    var client = new ServerJoinClient(cluster, new SecureRandom());
+    try (var transport = cluster.connect()) {
+      while (true) {
+        try {
+          var answer = client.exchange(new RestClient(transport), JoinSession.MEMBER_PATH, Records.encode(request));
+          return Records.decode(answer, JoinGrant.class).orElseThrow(() -> new UserError("the response of "
+              + cluster.server() + " is malformed: use the same version of keelson on all servers"));
+        } catch (Refusal refused) {
+          boolean isQueued = refused.reason() == Reason.TOO_MANY_REQUESTS;
+          if (!isQueued && refused.code() < Reason.INTERNAL_ERROR.code()) {
+            throw new UserError(sentence(refused), refused);
+          }
+          pause(sentence(refused), isQueued);
+        }
+      }
+    }
+  }
+
+  private String sentence(Refusal refused) {
+    if (refused.reason() == Reason.UNAUTHORIZED) {
+      return "the token " + ticket.token().id() + " has been replaced: run \"keelson token --as=server\" on a server";
+    }
+    return !refused.text().startsWith("etcdserver: ") ? refused.text() : "the cluster cannot add a member now ("
+        + refused.text() + "): check it with \"keelson status\" on a server, and try again";
+  }
+
+  private void pause(String reason, boolean isQueued) throws InterruptedException {
+    var now = clock.instant();
+    if (isQueued) {
+      lastHealthy = now;
+    }
+    if (now.isAfter(begun.plus(QUEUE_PATIENCE)) || now.isAfter(lastHealthy.plus(FAILURE_PATIENCE))) {
+      throw new UserError(reason);
+    }
+    if (!reason.equals(lastReason)) {
+      LOG.atInfo().addKeyValue("reason", reason).log("Waiting to join");
+      lastReason = reason;
+    }
+    Thread.sleep(PAUSE);
+  }
+}

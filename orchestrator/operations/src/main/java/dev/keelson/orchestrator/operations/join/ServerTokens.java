@@ -1,0 +1,117 @@
+package dev.keelson.orchestrator.operations.join;
+
+import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.operations.shared.StoredRecord;
+import dev.keelson.orchestrator.pki.ClusterSeal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * The cluster's one server token. It is in the store, so that it works at every server and can be replaced in one step.
+ * There it is encrypted with the CA's private key: a snapshot of the store must not be enough to obtain that key.
+ */
+final class ServerTokens {
+  /** A server with an older token in its file would bring that token back. */
+  private static final int RETIRED_MAX = 1_000;
+
+  static final String PURPOSE = "keelson server token v1";
+
+  private final StoredRecord<Recorded> record;
+  private final Path file;
+  private final RandomGenerator random;
+  private volatile ClusterSeal seal;
+
+  /** @param retired ids of replaced tokens, the latest first */
+  record Recorded(String id, String sealed, List<String> retired) {}
+
+  /** @param predecessor the id of the token that it has replaced */
+  record Current(JoinToken token, Optional<String> predecessor) {}
+
+  /** {@code random} must be cryptographically secure. */
+  ServerTokens(ObjectStore store, ClusterSeal seal, Path certDir, RandomGenerator random) {
+    this.record = new StoredRecord<>(store, "server-token", Recorded.class);
+    this.seal = seal;
+    this.file = certDir.resolve(JoinToken.SERVER_FILE);
+    this.random = random;
+  }
+
+  /** Encrypts the token for the CA that signs now, so that the former one can be retired. */
+  synchronized void reseal(ClusterSeal rotated) {
+    seal = rotated;
+    var _ = record.updateIf(recorded -> recorded.filter(each -> seal.boxes().getFirst().open(each.sealed()).isEmpty())
+        .flatMap(each -> open(each).map(token -> new Recorded(each.id(), sealed(token), each.retired()))));
+  }
+
+  /** Updates the file when another server replaces the token, until the result is closed. Backups use the file. */
+  AutoCloseable follow() {
+    return record.follow("update " + file, this::refreshFile);
+  }
+
+  private synchronized void refreshFile() throws IOException {
+    var recorded = record.read().filter(each -> open(each).isPresent());
+    if (recorded.isPresent()
+        && JoinToken.read(file).map(own -> recorded.get().retired().contains(own.id())).orElse(true)) {
+      var _ = keep(recorded.get());
+    }
+  }
+
+  /** Empty if the cluster has none, or its CA has been replaced since. */
+  Optional<JoinToken> read() {
+    return record.read().flatMap(this::open);
+  }
+
+  /**
+   * Makes file and store agree. A token in the file that the cluster has never had replaces the cluster's.
+   *
+   * @param create whether to generate a token if there is none
+   */
+  synchronized Optional<Current> reconcile(boolean create) throws IOException {
+    var own = JoinToken.read(file).filter(JoinToken::isForServers);
+    if (!create && own.isEmpty() && read().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(keep(record.update(recorded -> {
+      var known = recorded.stream().flatMap(ServerTokens::ids).toList();
+      return own.filter(token -> !known.contains(token.id())).map(token -> successor(recorded, token))
+          .or(() -> recorded.filter(current -> open(current).isPresent()))
+          .orElseGet(() -> successor(recorded, JoinToken.forServers(random)));
+    })));
+  }
+
+  /** Replaces the token with a new one. */
+  synchronized Current rotate() throws IOException {
+    var _ = reconcile(true); // so that the token in the file is retired even if it was never recorded
+    return keep(record.update(recorded -> successor(recorded, JoinToken.forServers(random))));
+  }
+
+  private Current keep(Recorded recorded) throws IOException {
+    var token = open(recorded).orElseThrow();
+    if (!JoinToken.read(file).equals(Optional.of(token))) {
+      token.write(file);
+    }
+    return new Current(token, recorded.retired().stream().findFirst());
+  }
+
+  private Recorded successor(Optional<Recorded> old, JoinToken token) {
+    return new Recorded(token.id(), sealed(token), old.stream().flatMap(ServerTokens::ids).limit(RETIRED_MAX).toList());
+  }
+
+  private String sealed(JoinToken token) {
+    return seal.boxes().getFirst().seal(token.text().getBytes(StandardCharsets.US_ASCII), random);
+  }
+
+  private static Stream<String> ids(Recorded recorded) {
+    return Stream.concat(Stream.of(recorded.id()), recorded.retired().stream());
+  }
+
+  private Optional<JoinToken> open(Recorded recorded) {
+    return seal.open(List.of(recorded.sealed()))
+        .flatMap(text -> JoinToken.parse(new String(text, StandardCharsets.US_ASCII)));
+  }
+}

@@ -1,0 +1,113 @@
+package dev.keelson.orchestrator.operations.manifests;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Causes;
+import dev.keelson.base.file.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Scans the manifests directory, and starts the rest when it first has a file. It polls, because inotify reports
+ * neither the targets of links nor changes on a network file system.
+ */
+public final class ManifestWatcher implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ManifestWatcher.class);
+  /** A directory with more files is scanned less often, so that the cost stays the same. */
+  private static final int FILES_PER_PERIOD = 100;
+
+  private final ManifestServer server;
+  /** A platform thread, because a file system that hangs would block the carrier of a virtual one. */
+  private final Thread thread = Thread.ofPlatform().daemon().name("manifests").unstarted(this::run);
+  private volatile @Nullable PassSchedule schedule;
+  private String token = "";
+  /** Whether the token is on disk. */
+  private boolean hasToken;
+  private String lastFailure = "";
+
+  ManifestWatcher(ManifestServer server) {
+    this.server = server;
+    this.hasToken = Files.exists(server.tokenFile());
+    // If files were applied from it, an empty directory in its place would prune them.
+    if (!hasToken && !Files.exists(server.directory(), LinkOption.NOFOLLOW_LINKS)) {
+      try {
+        Files.createDirectory(server.directory(),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      } catch (IOException failed) {
+        LOG.warn("Failed to create the manifests directory: {}", Causes.of(failed));
+      }
+    }
+  }
+
+  public static ManifestWatcher start(ManifestServer server) {
+    var watcher = new ManifestWatcher(server);
+    watcher.thread.start();
+    return watcher;
+  }
+
+  private void run() {
+    try {
+      for (int files = 0; ; files = scan()) {
+        Thread.sleep(Limits.SCAN_PERIOD.multipliedBy(1 + files / FILES_PER_PERIOD));
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the number of files. */
+  int scan() {
+    var scan = DirectoryScan.of(server.directory());
+    try {
+      follow(scan);
+    } catch (IOException | RuntimeException failed) {
+      if (!lastFailure.equals(Causes.of(failed)) && !Thread.currentThread().isInterrupted()) {
+        lastFailure = Causes.of(failed);
+        LOG.warn("Failed to apply the manifests in {}; will retry: {}", server.directory(), lastFailure);
+      }
+    }
+    return scan.files().size();
+  }
+
+  private void follow(DirectoryScan scan) throws IOException {
+    var running = schedule;
+    if (running == null) {
+      boolean isMissing = !scan.unusable().isEmpty() && Files.notExists(server.directory(), LinkOption.NOFOLLOW_LINKS);
+      if (hasToken || !scan.files().isEmpty() || (!scan.unusable().isEmpty() && !isMissing)) {
+        token = hasToken ? Files.readString(server.tokenFile()).strip() : Long.toHexString(server.random().nextLong());
+        schedule = new PassSchedule(server, token, scan);
+      }
+      return;
+    }
+    if (!hasToken && !scan.files().isEmpty()) {
+      AtomicFile.writeSecret(server.tokenFile(), token + "\n");
+      hasToken = true;
+    }
+    if (running.scanned(scan) && hasToken) {
+      // So that the next start loads nothing.
+      Files.deleteIfExists(server.tokenFile());
+      hasToken = false;
+    }
+  }
+
+  /** Adds the state of each file to the server's report. Any thread. */
+  public void addTo(ObjectNode report) {
+    var running = schedule;
+    if (running != null) {
+      running.addTo(report);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    var running = schedule;
+    if (running != null) {
+      running.close();
+    }
+  }
+}

@@ -1,0 +1,9 @@
+package dev.keelson.orchestrator.operations.manifests;
+
+import dev.keelson.orchestrator.client.apply.Applier;
+import dev.keelson.orchestrator.client.apply.ServedKinds;
+import java.time.InstantSource;
+
+/** What all files share during one pass over the directory. */
+record Pass(Applier applier, ServedKinds kinds, Copies copies, OpenFiles open, FileEvents events,
+    InstantSource clock) {}

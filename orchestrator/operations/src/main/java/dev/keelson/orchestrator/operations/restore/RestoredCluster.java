@@ -1,0 +1,94 @@
+package dev.keelson.orchestrator.operations.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.api.etcd.offline.Successor;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.operations.shared.Records;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.value.Backoff;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What Kubernetes needs when its store continues as a new cluster: one step on the files, and one on the first server
+ * that runs with them.
+ *
+ * @param dataDirectory of the restored member
+ */
+public record RestoredCluster(Path dataDirectory) {
+  private static final Logger LOG = LoggerFactory.getLogger(RestoredCluster.class);
+
+  private static final User SELF =
+      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
+
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
+
+  /** What the lost servers held. The new one would otherwise have to wait until it expires. */
+  private static final List<String> HELD_BY_SERVERS = List.of("/registry/masterleases/",
+      "/registry/leases/kube-system/kube-controller-manager", "/registry/leases/kube-system/kube-scheduler",
+      "/registry/leases/kube-system/keelson-api-address-");
+
+  /** A file beside the state, until the nodes have been told. */
+  record Unannounced(long revision) {}
+
+  /** Whether the state has that Node. False if Nodes are encrypted. */
+  public boolean hasNode(String name, String uid) throws IOException {
+    return new Successor(dataDirectory).get("/registry/minions/" + name)
+        .flatMap(value -> Records.decode(value, JsonNode.class))
+        .filter(node -> node.at("/metadata/uid").asText().equals(uid)).isPresent();
+  }
+
+  /** The values of the flags that servers inherit from the state. */
+  public List<String> sharedValues() throws IOException {
+    return new Successor(dataDirectory).get("/registry/keelson/settings")
+        .flatMap(value -> Records.decode(value, JsonNode.class)).stream()
+        .flatMap(settings -> settings.path("flags").valueStream()).map(JsonNode::asText).toList();
+  }
+
+  /** See {@link Successor#found}. */
+  public void found(List<String> peerUrls, Path replaced, Instant now) throws IOException, DirectoryException {
+    long revision = new Successor(dataDirectory).found(peerUrls, HELD_BY_SERVERS, replaced, now);
+    Records.write(file(), new Unannounced(revision));
+  }
+
+  /**
+   * Publishes the {@link RestoreNotice} if that is due; closing the result stops it. In the background, because a
+   * webhook that is down must not prevent a start.
+   */
+  public AutoCloseable announce(ApiServer server) throws IOException {
+    var due = Records.read(file(), Unannounced.class);
+    return due.isEmpty() ? () -> { } : Thread.ofVirtual().name("restore-notice")
+        .start(() -> publish(new RestoreNotice(server.client(SELF)), due.get().revision()))::interrupt;
+  }
+
+  private void publish(RestoreNotice notice, long revision) {
+    try {
+      for (int failures = 1; ; failures++) {
+        try {
+          notice.publish(revision);
+          Files.deleteIfExists(file());
+          return;
+        } catch (IOException | Refusal failed) {
+          LOG.warn("Failed to tell the nodes that the cluster was restored; will retry: {}", failed.getMessage());
+        }
+        Thread.sleep(BACKOFF.after(failures));
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Path file() {
+    return dataDirectory.resolve("member").resolve("restored.json");
+  }
+}

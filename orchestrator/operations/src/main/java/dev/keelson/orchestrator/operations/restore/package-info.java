@@ -1,0 +1,11 @@
+/**
+ * The part of a restore that concerns Kubernetes' objects: the leases of the lost servers, and the notice for nodes.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.operations.restore.RestoredCluster}. The notice has a thread of its own.
+ *
+ * <p>Must not know: backup files, and the machine's services.
+ */
+@NullMarked
+package dev.keelson.orchestrator.operations.restore;
+
+import org.jspecify.annotations.NullMarked;

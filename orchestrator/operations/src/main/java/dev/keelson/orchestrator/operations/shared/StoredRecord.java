@@ -1,0 +1,102 @@
+package dev.keelson.orchestrator.operations.shared;
+
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.storage.StoreChange;
+import dev.keelson.orchestrator.storage.Stored;
+import dev.keelson.orchestrator.storage.Swap;
+import dev.keelson.orchestrator.value.Backoff;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One record in the store. Blocks, and throws the store's refusals. Any thread. */
+public final class StoredRecord<T> {
+  private static final Logger LOG = LoggerFactory.getLogger(StoredRecord.class);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
+  private static final Duration WAIT = Duration.ofHours(1);
+
+  private final ObjectStore store;
+  private final String key;
+  private final Class<T> type;
+
+  /** What has to be done when the record has changed. */
+  @FunctionalInterface
+  public interface Reaction {
+    void run() throws IOException;
+  }
+
+  /** The key is under {@code /registry/}, which is closed to other machines on plain client URLs. */
+  public StoredRecord(ObjectStore store, String name, Class<T> type) {
+    this.store = store;
+    this.key = "/registry/keelson/" + name;
+    this.type = type;
+  }
+
+  public Optional<T> read() {
+    return store.get(key).object().map(this::decode);
+  }
+
+  /** Stores and returns what {@code change} makes of the current record; calls it again after a concurrent change. */
+  public T update(Function<Optional<T>, T> change) {
+    return updateIf(change.andThen(Optional::of)).orElseThrow();
+  }
+
+  /** As {@link #update}, but stores nothing if {@code change} returns nothing. */
+  public Optional<T> updateIf(Function<Optional<T>, Optional<T>> change) {
+    while (true) {
+      var stored = store.get(key).object();
+      var current = stored.map(this::decode);
+      var next = change.apply(current);
+      if (next.isEmpty() || current.equals(next) || write(stored, Records.encode(next.get()))) {
+        return next;
+      }
+    }
+  }
+
+  /**
+   * Runs {@code reaction} in the background: now, after each change of the record, and again after a failure. Closing
+   * the result stops that.
+   *
+   * @param what for the log, as in "Failed to ..."
+   */
+  public AutoCloseable follow(String what, Reaction reaction) {
+    return Thread.ofVirtual().name("follow " + key).start(() -> {
+      try {
+        for (int failures = 0; ; Thread.sleep(BACKOFF.after(failures))) {
+          failures = reactAndWait(what, reaction) ? 0 : failures + 1;
+        }
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    })::interrupt;
+  }
+
+  private boolean reactAndWait(String what, Reaction reaction) throws InterruptedException {
+    try (var watch = store.watch(key, store.currentRevision() + 1)) {
+      reaction.run();
+      while (watch.next(WAIT).filter(change -> !(change instanceof StoreChange.Progress)).isEmpty()) { }
+      return true;
+    } catch (IOException | RuntimeException failed) {
+      if (!Thread.currentThread().isInterrupted()) {
+        LOG.warn("Failed to {}; will retry: {}", what, Causes.of(failed));
+      }
+      return false;
+    }
+  }
+
+  private boolean write(Optional<Stored> old, byte[] value) {
+    return old.isEmpty() ? store.create(key, value).isPresent()
+        : store.replace(key, value, old.get().revision()) instanceof Swap.Made;
+  }
+
+  private T decode(Stored stored) {
+    return Records.decode(stored.value(), type).orElseThrow(
+        () -> new UserError("the store's key " + key + " is damaged: delete it with \"keelson-etcdctl del "
+            + key + "\""));
+  }
+}

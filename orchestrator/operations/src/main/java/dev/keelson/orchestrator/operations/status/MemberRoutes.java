@@ -1,0 +1,137 @@
+package dev.keelson.orchestrator.operations.status;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.api.etcd.local.LocalMember;
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.registry.StoredPresence;
+import dev.keelson.orchestrator.server.page.ProgramRoutes;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.storage.local.LocalStore;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Reports on all members, and removes one. Requests run on virtual threads. */
+public final class MemberRoutes {
+  public static final String STATUS = "/keelson/v1/status";
+  /** Followed by the member's id in hexadecimal. */
+  public static final String MEMBERS = "/keelson/v1/members/";
+  /** Followed by the address of a removed server, which otherwise stays an endpoint until its entry expires. */
+  public static final String ADDRESSES = "/keelson/v1/server-addresses/";
+  /** Longer than an election takes, and short enough for somebody who waits. */
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+
+  private final RunningMember member;
+  private final ServerFacts facts;
+  private final Probe<Boolean> quorum;
+  private final Map<Long, Probe<ObjectNode>> probes = new ConcurrentHashMap<>();
+
+  private MemberRoutes(RunningMember member, ServerFacts facts) {
+    this.member = member;
+    this.facts = facts;
+    this.quorum = new Probe<>(facts.clock());
+  }
+
+  public static void addTo(ProgramRoutes routes, RunningMember member, ServerFacts facts) {
+    var added = new MemberRoutes(member, facts);
+    member.reports().extend(facts::addTo);
+    routes.add("GET", STATUS, call -> reply(call, call.query().flag("findings") ? added.findings() : added.status()))
+        .add("DELETE", MEMBERS, added::remove).add("DELETE", ADDRESSES, added::withdraw);
+  }
+
+  private ObjectNode status() {
+    return status(confirm(), member.members().listLocally().join().stream().map(this::query).toList());
+  }
+
+  private ObjectNode status(CompletableFuture<Boolean> confirmed, List<CompletableFuture<ObjectNode>> entries) {
+    var status = JsonNodeFactory.instance.objectNode().put("self", Long.toHexString(member.members().selfId()));
+    var members = status.putArray("members");
+    entries.forEach(entry -> members.add(entry.join()));
+    return status.put("quorum", confirmed.join());
+  }
+
+  /** The findings of {@code keelson status}, except those about nodes, for clients that poll. */
+  private ObjectNode findings() {
+    var members = member.members().listLocally().join();
+    probes.keySet().retainAll(members.stream().map(LocalMember::id).toList());
+    var view = new ServerView(facts.url(), status(quorum.read(this::confirm), members.stream()
+        .map(each -> probes.computeIfAbsent(each.id(), _ -> new Probe<>(facts.clock())).read(() -> query(each)))
+        .toList()));
+    var report = new Report(facts.clock().instant());
+    MemberFindings.add(report, view);
+    new BackupFindings().check(report, view);
+    return report.document().put("self", view.self()).put("quorum", view.hasQuorum()).without("nodes");
+  }
+
+  private CompletableFuture<Boolean> confirm() {
+    return member.members().list().thenApply(_ -> true).exceptionally(_ -> false)
+        .completeOnTimeout(false, ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private CompletableFuture<ObjectNode> query(LocalMember other) {
+    return CompletableFuture.supplyAsync(() -> entry(other), Thread::startVirtualThread);
+  }
+
+  private ObjectNode entry(LocalMember other) {
+    var entry = JsonNodeFactory.instance.objectNode().put("id", Long.toHexString(other.id()))
+        .put("name", other.name()).put("learner", other.learner());
+    other.peerUrls().forEach(entry.putArray("peerURLs")::add);
+    try {
+      var report = other.id() == member.members().selfId()
+          ? member.reports().own() : member.reports().of(other, ANSWER_MAX);
+      entry.set("report", report);
+      if (report.has("time")) {
+        entry.put("clockOffsetSeconds",
+            Duration.between(facts.clock().instant(), Instant.parse(report.path("time").asText())).toMillis() / 1_000);
+      }
+    } catch (IOException silent) {
+      entry.put("error", Causes.ofConnection(silent));
+    }
+    return entry;
+  }
+
+  /** Succeeds if there is no such member, so that the request can be repeated. */
+  private void remove(ApiCall call) {
+    var text = call.info().path().substring(MEMBERS.length());
+    if (!text.matches("\\p{XDigit}{1,16}")) {
+      throw Refusals.badRequest("a member id has up to 16 hexadecimal digits");
+    }
+    long id = Long.parseUnsignedLong(text, 16);
+    try {
+      var members = member.members().list().join();
+      if (members.stream().anyMatch(each -> each.id() == id)) {
+        if (members.stream().noneMatch(each -> each.id() != id && !each.learner())) {
+          throw Refusals.badRequest("the last voting member cannot be removed");
+        }
+        member.members().remove(id).join();
+      }
+    } catch (CompletionException failed) {
+      throw Refusals.unavailable(Causes.ofConnection(failed).replaceFirst("^[A-Z_]+: ", ""));
+    }
+    reply(call, JsonNodeFactory.instance.objectNode());
+  }
+
+  private void withdraw(ApiCall call) {
+    var address = call.info().path().substring(ADDRESSES.length());
+    if (IpSyntax.parse(address).isEmpty()) {
+      throw Refusals.badRequest("\"" + address + "\" is not an IP address");
+    }
+    new StoredPresence(new LocalStore(member.kv(), facts.clock())).withdraw(address);
+    reply(call, JsonNodeFactory.instance.objectNode());
+  }
+
+  private static void reply(ApiCall call, ObjectNode document) {
+    call.replyBytes(200, "application/json", document.toString().getBytes(StandardCharsets.UTF_8));
+  }
+}

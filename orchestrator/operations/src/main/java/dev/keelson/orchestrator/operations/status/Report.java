@@ -1,0 +1,113 @@
+package dev.keelson.orchestrator.operations.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.value.ClusterNetwork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The findings of {@code keelson status}, as the document that {@code -o json} prints. */
+public final class Report {
+  /** Certificates are renewed with more than twice as much time left, so renewal has been failing by then. */
+  private static final Duration EXPIRY_MARGIN = Duration.ofDays(30);
+  /** More names would not fit on a line. */
+  private static final int NAMED_MAX = 5;
+
+  private final ObjectNode document = JsonNodeFactory.instance.objectNode();
+  private final Instant now;
+  private Health health = Health.HEALTHY;
+
+  public Report(Instant now) {
+    this.now = now;
+    document.put("health", "healthy").putArray("problems");
+    document.putNull("server").putNull("leader");
+    List.of("members", "nodes", "certificates", "alarms").forEach(document::putArray);
+  }
+
+  public ObjectNode document() {
+    return document;
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  public Health health() {
+    return health;
+  }
+
+  public ArrayNode list(String name) {
+    return document.withArrayProperty(name);
+  }
+
+  /** Problems that take the cluster down, or may have, are listed first. */
+  public void problem(Health result, String sentence) {
+    boolean isFirst = result == Health.DOWN || (result == Health.UNKNOWN && health != Health.DOWN);
+    list("problems").insert(isFirst ? 0 : list("problems").size(), sentence);
+    if (result.compareTo(health) > 0) {
+      health = result;
+      document.put("health", result.name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  public void certificate(String owner, String name, Instant expires) {
+    var left = Duration.between(now, expires);
+    list("certificates").addObject().put("owner", owner).put("name", name).put("expires", expires.toString())
+        .put("daysLeft", left.toDays());
+    if (left.compareTo(EXPIRY_MARGIN) < 0) {
+      problem(Health.DEGRADED, "Certificate " + name + " of " + owner
+          + (left.isNegative() ? " has expired" : " expires in " + left.toDays() + " days")
+          + "; replace it, or check the log for why renewal fails.");
+    }
+  }
+
+  public void nodes(Iterable<? extends JsonNode> nodes) {
+    var notReady = new ArrayList<String>();
+    var strained = new ArrayList<String>();
+    var withoutNetwork = new ArrayList<String>();
+    for (var node : nodes) {
+      var name = Metadata.name(node);
+      var conditions = node.at("/status/conditions").valueStream()
+          .filter(condition -> condition.path("status").asText().equals("True"))
+          .map(condition -> condition.path("type").asText()).toList();
+      boolean ready = conditions.contains("Ready");
+      var pressures = conditions.stream().filter(type -> type.endsWith("Pressure")).toList();
+      var words = new ArrayList<>(List.of(ready ? "Ready" : "NotReady"));
+      words.addAll(pressures);
+      if (node.at("/spec/unschedulable").asBoolean()) {
+        words.add("SchedulingDisabled");
+      }
+      list("nodes").addObject().put("name", name).put("ready", ready).put("status", String.join(",", words))
+          .put("address", node.at("/status/addresses/0/address").asText())
+          .put("version", node.at("/status/nodeInfo/kubeletVersion").asText())
+          .put("release", VersionFindings.ofAgent(node.at("/status/nodeInfo")).orElse(null));
+      if (!ready) {
+        (ClusterNetwork.awaitsPlugin(node) ? withoutNetwork : notReady).add(name);
+      } else if (!pressures.isEmpty()) {
+        strained.add(name);
+      }
+    }
+    if (!notReady.isEmpty()) {
+      problem(Health.DEGRADED, subject(notReady) + " not Ready; \"kubectl describe node\" says why.");
+    }
+    if (!withoutNetwork.isEmpty()) {
+      problem(Health.DEGRADED, subject(withoutNetwork) + " waiting for a pod network; the cluster has"
+          + " --pod-network=none, so install one, such as Flannel.");
+    }
+    if (!strained.isEmpty()) {
+      problem(Health.DEGRADED, subject(strained) + " short of memory, disk or process ids.");
+    }
+  }
+
+  private static String subject(List<String> names) {
+    return names.size() == 1 ? "Node " + names.getFirst() + " is"
+        : "Nodes " + String.join(", ", names.subList(0, Math.min(names.size(), NAMED_MAX)))
+            + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "") + " are";
+  }
+}

@@ -1,0 +1,39 @@
+package dev.keelson.orchestrator.operations.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The members of a cluster as one server sees them.
+ *
+ * @param url at which the server has responded
+ */
+public record ServerView(String url, JsonNode status) {
+  /** Whether a majority has just confirmed a read of this server. */
+  public boolean hasQuorum() {
+    return status.path("quorum").asBoolean();
+  }
+
+  /** Whether the read was not confirmed in time, although a majority follows a leader that responds. */
+  public boolean isSlow() {
+    var voters = members().stream().filter(member -> !member.isLearner()).toList();
+    return !hasQuorum() && voters.stream().filter(ClusterMember::responds).anyMatch(leader -> voters.stream()
+        .filter(voter -> voter.report().path("leader").asText().equals(leader.id())).count() > voters.size() / 2);
+  }
+
+  /** Why {@link #hasQuorum} is false. */
+  public String quorumProblem() {
+    return isSlow() ? "the cluster has a leader, but a read timed out" : "the cluster has no quorum";
+  }
+
+  /** The id of the server's own member. */
+  public String self() {
+    return status.path("self").asText();
+  }
+
+  public List<ClusterMember> members() {
+    return status.path("members").valueStream().map(ClusterMember::new)
+        .sorted(Comparator.comparing(ClusterMember::name)).toList();
+  }
+}
