@@ -23,7 +23,7 @@
     <module>console</module>
     <module>api/proto</module>
     <module>api/discovery</module>
-    <module>etcdctl-compat/picocli</module>
+    <module>base/picocli</module>
     <module>api</module>
     <module>etcdctl-compat</module>
     <module>etcdutl</module>
