@@ -13,10 +13,12 @@ suites_covering() {
     acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install ;;
     acceptance/*) echo "${suites[*]}" ;;
     */src/test/*) ;;
-    docs/install.md | docs/operations.md) echo store install ;;
-    docs/kubernetes-resources.md) echo api ;;
+    docs/start/install.md | docs/operate/cluster.md | docs/operate/upgrades.md) echo install ;;
+    docs/operate/backups.md | docs/operate/restore.md | docs/operate/support-bundle.md) echo install ;;
+    docs/store/members.md | docs/store/recovery.md | docs/store/security.md) echo store ;;
+    docs/reference/kubernetes-resources.md) echo api ;;
     examples/*) echo tutorials ;;
-    docs/* | *.md) ;;
+    docs/* | *.md) ;; # the core checks the other generated pages
     store/* | raft/* | api/*) echo store api ;;
     etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
     orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials ;;

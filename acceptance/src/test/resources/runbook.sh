@@ -1,4 +1,4 @@
-# What happens between the steps of docs/operations.md, and what must be true after each. RunbookIT gives each step as
+# What happens between the steps in docs/store, and what must be true after each. RunbookIT gives each step as
 # a file, and where everything is: $OURS, and the ports ${client[N]} and ${peer[N]} of machine N.
 set -eE
 home=$PWD

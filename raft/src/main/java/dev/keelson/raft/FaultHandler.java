@@ -11,7 +11,7 @@ public interface FaultHandler {
   /** Called from any thread; must not block. This member takes no further part. */
   void fault(String what, Throwable cause);
 
-  /** The table of messages in docs/operations.md has this text. */
+  /** The table of messages in docs/store/recovery.md has this text. */
   default void logUnwritable(Throwable cause) {
     fault("the log cannot be written", cause);
   }

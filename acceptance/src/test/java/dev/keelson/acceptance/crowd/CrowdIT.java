@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What docs/operations.md says about limits, under a load for each. Prints the figures. */
+/** What docs/store/limits.md says about limits, under a load for each. Prints the figures. */
 @Tag("store")
 final class CrowdIT {
   /** What a member may have whatever comes: Java's heap and network memory, RocksDB's caches, code. */

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 
-/** The recoveries in docs/operations.md. The node and the operator's kubeconfig are never touched. */
+/** The recoveries in docs/operate/restore.md. The node and the operator's kubeconfig are never touched. */
 final class Disasters {
   private static final String REVISION =
       "kubectl get --raw /api/v1/namespaces | grep -o '\"resourceVersion\":\"[0-9]*' | sed -n '1s/.*\"//p'";
@@ -46,7 +46,7 @@ final class Disasters {
     client.awaitWrite();
     site.cutPower(2);
     site.cutPower(3);
-    install.learnTokens(operations.play("Recover from a lost majority of servers", site.machine(1)));
+    install.learnTokens(operations.play("Recover from a lost majority", site.machine(1)));
     client.awaitWrite();
     client.assertStored(written);
 
@@ -68,7 +68,7 @@ final class Disasters {
     server.refuses("truncated",
         "head -c 9000 /mnt/cluster.backup >/root/part; keelson restore /root/part --token-file=/mnt/server-token");
     server.succeeds("test ! -e /var/lib/keelson; cp /mnt/server-token .");
-    install.learnTokens(operations.play("Restore from a backup", server));
+    install.learnTokens(operations.play("Restore a backup", server));
     client.awaitWrite();
     joinOthers();
 

@@ -48,7 +48,7 @@ final class GuestsIT {
       nfs.servePods();
       nfs.stopAndDeleteOnePod();
 
-      manual.play("Reset a machine", guest);
+      Manual.operations().play("Reset a machine", guest);
       nfs.assertDataKept();
       guest.succeeds("ls /var/lib/keelson-backups/*.backup; rm -r /var/lib/keelson-backups"); // they outlive a reset
       installed.assertUnchangedExcept(Pattern.compile(NfsServer.TRACES).asPredicate());

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays docs/install.md and docs/operations.md with the real packages, on machines with systemd and no Java. */
+/** Plays the pages of {@link Manual} with the real packages, on machines with systemd and no Java. */
 @Tag("install")
 final class InstallIT {
   private Manual manual;
@@ -32,7 +32,7 @@ final class InstallIT {
   void a_cluster_survives_upgrade_rotations_and_the_loss_of_any_and_all_servers() {
     var operations = Manual.operations();
     new ThreeServers(site, manual, operations).play();
-    assertEquals(List.of(), operations.unplayed(), "blocks of operations.md that were not played");
+    assertEquals(List.of(), operations.unplayed(), "blocks in docs/operate that were not played");
     assertEquals(LocalNodes.BLOCKS, manual.unplayed(), "blocks of install.md that are left for the other test");
   }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The routine work in docs/operations.md. None of it may fail a request or restart a pod. */
+/** The routine work in docs/operate. None of it may fail a request or restart a pod. */
 final class Maintenance {
   private static final String COUNT_BACKUPS = "find /var/lib/keelson-backups -type f -size +1k | wc -l";
 

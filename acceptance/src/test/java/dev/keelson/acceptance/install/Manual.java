@@ -2,6 +2,7 @@ package dev.keelson.acceptance.install;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -16,36 +17,38 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The commands of a page in docs. A test plays them as they stand there, with its values for the placeholders. */
+/** The commands of pages in docs. A test plays them as they stand there, with its values for the placeholders. */
 final class Manual {
   private static final Pattern SECTION = Pattern.compile("(?ms)^##+ (.*?)$(.*?)(?=^##|\\z)");
   private static final Pattern COMMANDS = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
   private static final Pattern SERVER_LINE = Pattern.compile("(?m)sudo keelson join --as=server (\\S+)@\\S+$");
   private static final Pattern NODE_LINE = Pattern.compile("(?m)sudo keelson join ([^-\\s]\\S+)@\\S+$");
 
-  private final String page;
+  private final List<String> pages;
   private final Map<String, String> blocks = new LinkedHashMap<>();
   private final Map<String, String> values = new HashMap<>();
   private final Set<String> unplayed = new TreeSet<>();
 
   static Manual install() {
-    return new Manual("install.md", "");
+    return new Manual(List.of("start/install.md"));
   }
 
-  /** The sections on a cluster. Those on the store follow them, and {@code RunbookIT} plays these. */
+  /** The procedures for a cluster. {@code RunbookIT} plays those for the store alone. */
   static Manual operations() {
-    return new Manual("operations.md", "Start a member");
+    return new Manual(List.of("operate/cluster.md", "operate/backups.md", "operate/restore.md",
+        "operate/upgrades.md", "operate/support-bundle.md"));
   }
 
-  /** @param end the heading of the first section that is left out */
-  private Manual(String page, String end) {
-    this.page = page;
+  private Manual(List<String> pages) {
+    this.pages = pages;
     try {
-      for (var section : SECTION.matcher(Files.readString(Path.of("..", "docs", page))).results()
-          .takeWhile(section -> !section.group(1).equals(end)).toList()) {
-        var found = COMMANDS.matcher(section.group(2)).results().toList();
-        for (int i = 0; i < found.size(); i++) {
-          blocks.put(section.group(1) + (i == 0 ? "" : " " + (i + 1)), found.get(i).group(1));
+      for (var page : pages) {
+        for (var section : SECTION.matcher(Files.readString(Path.of("..", "docs", page))).results().toList()) {
+          var found = COMMANDS.matcher(section.group(2)).results().toList();
+          for (int i = 0; i < found.size(); i++) {
+            var name = section.group(1) + (i == 0 ? "" : " " + (i + 1));
+            assertNull(blocks.put(name, found.get(i).group(1)), page + " repeats the heading " + name);
+          }
         }
       }
     } catch (IOException failed) {
@@ -67,7 +70,7 @@ final class Manual {
   /** For a caller that plays the block itself. */
   String commands(String block) {
     var commands = blocks.get(block);
-    assertNotNull(commands, () -> page + " has no block \"" + block + "\", but " + blocks.keySet());
+    assertNotNull(commands, () -> pages + " have no block \"" + block + "\", but " + blocks.keySet());
     for (var value : values.entrySet()) {
       commands = commands.replace(value.getKey(), value.getValue());
     }

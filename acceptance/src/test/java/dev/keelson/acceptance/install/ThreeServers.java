@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import java.util.List;
 
 /**
- * A cluster's life on three servers and a node, from the package to its purge: docs/install.md, and between its steps
- * those of docs/operations.md. Each step builds on the one before.
+ * A cluster's life on three servers and a node, from the package to its purge: docs/start/install.md, and between its
+ * steps those in docs/operate. Each step builds on the one before.
  */
 final class ThreeServers {
   private static final String READY_SINCE =
@@ -70,7 +70,7 @@ final class ThreeServers {
     cluster.copyKubeconfig(1);
     cluster.awaitReadyNodes("m1 m2 m3 m4");
     cluster.awaitHealthy(2);
-    site.machine(3).untilContains("m4", manual.commands("Check the cluster"));
+    site.machine(3).untilContains("m4", operations.commands("Check a cluster"));
     cluster.assertEqualKeys();
     operator().until("configmap/early", "kubectl get configmap early -o name");
     operator().until("m1 m2 m3",
@@ -114,7 +114,7 @@ final class ThreeServers {
   /** The node has joined through the first server, and has to start again without it. */
   private void replaceFirstServer() {
     site.cutPower(1);
-    manual.play("Replace or remove a machine", site.machine(2));
+    operations.play("Remove a machine", site.machine(2));
     cluster.awaitReadyNodes("m2 m3 m4");
     operator().succeeds("systemctl restart keelson-agent");
     cluster.scaleTo(5);
@@ -164,7 +164,7 @@ final class ThreeServers {
   private void resetAll() {
     listDataFiles(site.machine(2));
     for (int number : MACHINES.reversed()) {
-      manual.play("Reset a machine", site.machine(number));
+      operations.play("Reset a machine", site.machine(number));
       site.machine(number).succeeds("rm -rf /var/lib/keelson-backups");
       cluster.assertAsInstalled(number);
     }

@@ -9,6 +9,7 @@ import dev.keelson.acceptance.cluster.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The runbook in docs/operations.md, played as it stands there by {@code runbook.sh}. Only addresses and directories
- * are others: all machines are this one.
+ * The {@code sh} blocks of the procedures in docs/store, played as they stand there by {@code runbook.sh}. Only
+ * addresses and directories differ: all machines are this one.
  */
 @Tag("store")
 final class RunbookIT {
@@ -30,7 +31,7 @@ final class RunbookIT {
   private static final int MACHINES = 7;
   private static final String CLIENT_PORT = "2379";
 
-  private static final Pattern STEP = Pattern.compile("(?ms)^### (.*?)$(.*?)(?=^##|\\z)");
+  private static final Pattern STEP = Pattern.compile("(?ms)^##+ (.*?)$(.*?)(?=^##|\\z)");
   private static final Pattern COMMANDS = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
   private static final Pattern PLACE = Pattern.compile("10\\.0\\.0\\.(\\$?\\w)(?::(2379|2380))?");
   private static final Pattern DIRECTORY = Pattern.compile("(?<=[ =(])/(?=etc/|var/)");
@@ -42,11 +43,14 @@ final class RunbookIT {
   @Test
   void every_step_does_what_it_says() throws Exception {
     var steps = Files.createDirectory(home.resolve("steps"));
-    var manual = Files.readString(Path.of("..", "docs", "operations.md"));
-    var runbook = manual.substring(manual.indexOf("\n## Runbook\n")).replaceFirst("(?s)(?<=.)\n## .*", "");
-    for (var step : STEP.matcher(runbook).results().toList()) {
-      Files.writeString(steps.resolve(step.group(1)), here(COMMANDS.matcher(step.group(2)).results()
-          .map(block -> block.group(1)).collect(Collectors.joining())));
+    for (var page : List.of("members.md", "recovery.md", "security.md")) {
+      for (var step : STEP.matcher(Files.readString(Path.of("..", "docs", "store", page))).results().toList()) {
+        var commands = COMMANDS.matcher(step.group(2)).results()
+            .map(block -> block.group(1)).collect(Collectors.joining());
+        if (!commands.isEmpty()) {
+          Files.writeString(steps.resolve(step.group(1)), here(commands), StandardOpenOption.CREATE_NEW);
+        }
+      }
     }
     var play = ServerProcess.start(
         List.of("bash", Path.of("src", "test", "resources", "runbook.sh").toAbsolutePath().toString()),
