@@ -1,12 +1,10 @@
 package dev.keelson.acceptance.kube;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.tidy.ReferencePage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,42 +17,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every verb and subresource of every resource that discovery names, and the status that it is answered with: the table
- * in docs/kubernetes-resources.md, which {@code -Drewrite=true} records.
+ * Tries every verb and subresource of every resource that discovery names, and compares them with the table in
+ * docs/reference/kubernetes-resources.md.
  */
 @Tag("api")
 final class EveryKindIT {
-  private static final Path TABLE = Path.of("..", "docs", "kubernetes-resources.md");
   private static final Path SAMPLES = Path.of("src", "test", "resources", "kube", "samples.yaml");
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final List<String> VERBS =
-      List.of("create", "get", "list", "watch", "update", "patch", "delete", "deletecollection");
-  private static final String HEAD = """
-      # API resources
-
-      The table shows the HTTP status of each verb for a valid object. `-` marks a verb that the resource lacks, as
-      in Kubernetes, and `collection` is deletecollection. For subresources, it shows the status of create, or of get,
-      update and patch. exec, attach, port-forward, logs and proxies are also supported. This page is generated from the
-      responses of a running server; see [testing.md](testing.md).
-
-      | version | kind | create | get | list | watch | update | patch | delete | collection | subresources |
-      |---|---|---|---|---|---|---|---|---|---|---|
-      """;
 
   @Test
   void the_page_says_what_is_served() throws Exception {
     try (var server = ApiProcess.start()) {
       var asker = new RequestLoad(server);
       var samples = new YAMLMapper().readTree(Files.readString(SAMPLES).replace("REQUEST", request()));
-      var page = new StringBuilder(HEAD);
+      var rows = new ArrayList<String>();
       for (var version : versions(asker)) {
-        rows(asker, samples, version, page);
+        rows.add("| `" + version + "` | " + kinds(asker, samples, version) + " |");
       }
-      if (Boolean.getBoolean("rewrite")) {
-        Files.writeString(TABLE, page);
-      }
-      assertTrue(!page.toString().contains("| 5"), "nothing of this is the server's fault:\n" + page);
-      assertEquals(Files.readString(TABLE), page.toString());
+      new ReferencePage("kubernetes-resources.md").assertRows("API resources", rows);
     }
   }
 
@@ -72,7 +52,7 @@ final class EveryKindIT {
     return versions;
   }
 
-  private static void rows(RequestLoad asker, JsonNode samples, String version, StringBuilder page)
+  private static String kinds(RequestLoad asker, JsonNode samples, String version)
       throws IOException, InterruptedException {
     var root = (version.equals("v1") ? "/api/" : "/apis/") + version;
     var resources = new TreeMap<String, JsonNode>();
@@ -85,6 +65,7 @@ final class EveryKindIT {
         subresources.computeIfAbsent(name[0], _ -> new ArrayList<>()).add(name[1]);
       }
     }
+    var kinds = new ArrayList<String>();
     for (var each : resources.entrySet()) {
       var kind = each.getValue().path("kind").asText();
       var sample = samples.has(version + " " + kind) ? samples.path(version + " " + kind) : samples.path(kind);
@@ -95,9 +76,9 @@ final class EveryKindIT {
       }
       boolean namespaced = each.getValue().path("namespaced").asBoolean();
       var collection = root + (namespaced ? "/namespaces/default/" : "/") + each.getKey();
-      var sight = new ResourceCheck(asker, collection, object, each.getValue().path("verbs"));
-      page.append("| ").append(version).append(" | ").append(kind).append(" | ")
-          .append(sight.line(VERBS, subresources.getOrDefault(each.getKey(), List.of()))).append(" |\n");
+      var check = new ResourceCheck(asker, collection, object, each.getValue().path("verbs"));
+      kinds.add(check.run(subresources.getOrDefault(each.getKey(), List.of())));
     }
+    return String.join(", ", kinds);
   }
 }

@@ -1,10 +1,11 @@
 package dev.keelson.acceptance.kube;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
@@ -21,18 +22,36 @@ record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, Js
   /** Streams and what needs a node: shown elsewhere. */
   private static final List<String> ELSEWHERE = List.of("attach", "exec", "log", "portforward", "proxy");
 
-  /** The cells of a line of the table. */
-  String line(List<String> order, List<String> subresources) throws IOException, InterruptedException {
-    var cells = new LinkedHashMap<String, String>();
-    for (var verb : order) {
+  private static final List<String> VERBS =
+      List.of("create", "get", "list", "watch", "update", "patch", "delete", "deletecollection");
+
+  /** These refer to a pod, node or component that does not exist. */
+  private static final List<String> NOT_FOUND =
+      List.of("create Binding", "get ComponentStatus", "get NodeMetrics", "get PodMetrics");
+
+  /** Asserts the status of each request, and returns the kind as the manual lists it. */
+  String run(List<String> subresources) throws IOException, InterruptedException {
+    var kind = sample.path("kind").asText();
+    var tried = subresources.stream().filter(name -> !ELSEWHERE.contains(name)).toList();
+    for (var verb : VERBS) {
       if (verb.equals("delete")) {
-        cells.put("subresources", subresources(subresources));
+        checkSubresources(tried);
         create();
       }
-      cells.put(verb, has(verb) ? String.valueOf(code(verb)) : "-");
+      if (has(verb)) {
+        int success = verb.equals("create") ? 201 : 200;
+        assertEquals(NOT_FOUND.contains(verb + " " + kind) ? 404 : success, code(verb), verb + " " + collection);
+      }
     }
-    var last = cells.remove("subresources");
-    return String.join(" | ", cells.values()) + " | " + last;
+    var notes = new ArrayList<String>();
+    tried.forEach(name -> notes.add("`" + name + "`"));
+    var missing = VERBS.stream().filter(verb -> !has(verb)).toList();
+    if (missing.size() == 1) {
+      notes.add("no " + missing.getFirst());
+    } else if (!missing.isEmpty()) {
+      notes.add("only " + String.join(" and ", VERBS.stream().filter(this::has).toList()));
+    }
+    return notes.isEmpty() ? kind : kind + " (" + String.join(", ", notes) + ")";
   }
 
   private boolean has(String verb) {
@@ -83,14 +102,16 @@ record ResourceCheck(RequestLoad asker, String collection, ObjectNode sample, Js
     return status;
   }
 
-  private String subresources(List<String> names) throws IOException, InterruptedException {
-    var texts = new ArrayList<String>();
+  private void checkSubresources(List<String> names) throws IOException, InterruptedException {
     for (var name : names) {
-      if (!ELSEWHERE.contains(name)) {
-        texts.add(name + " " + subresource(one() + "/" + name, name));
-      }
+      var expected = switch (name) {
+        case "binding", "eviction", "token" -> "201";
+        case "finalize" -> "200";
+        default -> "200/200/200";
+      };
+      var path = one() + "/" + name;
+      assertEquals(expected, subresource(path, name), path);
     }
-    return String.join(", ", texts);
   }
 
   private String subresource(String path, String name) throws IOException, InterruptedException {

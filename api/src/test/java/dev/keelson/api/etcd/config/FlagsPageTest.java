@@ -1,19 +1,44 @@
 package dev.keelson.api.etcd.config;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/** The table of etcd's flags, with which docs/reference/flags.md ends. */
 final class FlagsPageTest {
-  /** Whoever comes from etcd looks there whether his flags mean anything. */
+  private static final Path PAGE = Path.of("..", "docs", "reference", "flags.md");
+  private static final String HEADER = "| flag of etcd | meaning |\n|---|---|\n";
+
   @Test
-  void the_page_about_etcd_names_every_flag() throws IOException {
-    var page = Files.readString(Path.of("..", "docs", "etcd.md"));
-    assertEquals(List.of(), Flags.ALL.stream().map(Flag::name)
-        .filter(name -> !page.contains("`" + name + "`") && !page.contains("`--" + name + "`")).toList());
+  void the_page_lists_every_flag_of_etcd() throws IOException {
+    var text = Files.readString(PAGE);
+    assertTrue(text.contains(HEADER), "flags.md has no table of etcd's flags");
+    var page = text.substring(0, text.indexOf(HEADER)) + HEADER
+        + flags(Flag.Meaning.HERE).map(FlagsPageTest::row).collect(joining())
+        + "\nThese have no effect, which the member logs: " + names(Flag.Meaning.NONE)
+        + ".\n\nA member refuses to start with " + names(Flag.Meaning.NOT_BUILT) + ".\n";
+    if (Boolean.getBoolean("rewrite")) {
+      Files.writeString(PAGE, page);
+    }
+    assertEquals(page, Files.readString(PAGE), "flags.md is out of date; run this test with -Drewrite=true");
+  }
+
+  private static Stream<Flag> flags(Flag.Meaning meaning) {
+    return Flags.ALL.stream().filter(flag -> flag.meaning() == meaning);
+  }
+
+  private static String names(Flag.Meaning meaning) {
+    return flags(meaning).map(flag -> "`--" + flag.name() + "`").collect(joining(", "));
+  }
+
+  private static String row(Flag flag) {
+    return "| `--" + flag.name() + (flag.initial().isEmpty() ? "" : "=" + flag.initial()) + "` | "
+        + flag.help().replace("<", "\\<") + " |\n";
   }
 }
