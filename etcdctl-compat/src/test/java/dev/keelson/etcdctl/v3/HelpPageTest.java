@@ -66,7 +66,8 @@ final class HelpPageTest {
 
   @Test
   void the_page_about_etcd_names_every_flag() throws IOException {
-    var page = Files.readString(Path.of("..", "docs", "etcd.md")).replaceFirst("(?s).*## Flags of etcdctl", "");
+    var page = Files.readString(Path.of("..", "docs", "reference", "etcd.md"))
+        .replaceFirst("(?s).*## Flags of etcdctl", "");
     var own = paths().flatMap(path -> Objects.requireNonNull(CommandTable.find(path)).flags().stream());
     assertEquals(List.of(), Stream.concat(GlobalFlags.ALL.stream(), own).map(Flag::name)
         .filter(name -> !page.contains("`--" + name + "`")).toList());

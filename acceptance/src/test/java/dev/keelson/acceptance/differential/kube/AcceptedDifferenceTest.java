@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class AcceptedDifferenceTest {
   @Test
   void the_manual_lists_exactly_the_accepted_differences() throws IOException {
-    var manual = Path.of(System.getProperty("keelson.sources", ".."), "docs/kubernetes.md");
+    var manual = Path.of(System.getProperty("keelson.sources", ".."), "docs/reference/kubernetes.md");
     var rows = Files.readAllLines(manual).stream().dropWhile(line -> !line.startsWith("| difference |")).skip(2)
         .takeWhile(line -> line.startsWith("|")).map(line -> line.replaceFirst("\\| (.*?) \\|.*", "$1")).toList();
     assertEquals(Stream.of(AcceptedDifference.values()).map(AcceptedDifference::title).toList(), rows);
