@@ -63,7 +63,7 @@ free:
   valid: [{}, {a: 1}, {b: {c: 1}}]
   odd: [{a: null}]
 - {schema: {type: object}, valid: [{}], odd: [{a: 1}]}
-# Without objects as values, which Kubernetes empties and Keelson keeps: see docs/kubernetes.md.
+# Without objects as values, which Kubernetes empties and Keelson keeps: see docs/reference/kubernetes.md.
 - {schema: {type: object, additionalProperties: true}, valid: [{a: 1}, {b: x}], odd: [{a: [1]}, {a: null}]}
 - schema: {type: object, x-kubernetes-preserve-unknown-fields: true, x-kubernetes-embedded-resource: true}
   valid: [{apiVersion: v1, kind: A}, {apiVersion: a/v1, kind: B, metadata: {name: a, labels: {a: b}}, spec: {a: 1}}]

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays the transcripts of docs/tutorials.md in {@code keelson lab}, which restarts the nodes with its own flags. */
+/** Plays docs/start/tutorials.md in {@code keelson lab}, which restarts the nodes with its own flags. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class TutorialCases {
   static final Path FILES = Path.of("src", "test", "resources", "tutorials");

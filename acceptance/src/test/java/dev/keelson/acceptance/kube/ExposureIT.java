@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What a running server shows to others on its machine and its network, as docs/security.md says. */
+/** What a running server shows to others on its machine and its network, as docs/operate/security.md says. */
 @Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ExposureIT {

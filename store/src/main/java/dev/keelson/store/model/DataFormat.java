@@ -2,14 +2,8 @@ package dev.keelson.store.model;
 
 /**
  * The formats of a cluster's data, as docs/operate/upgrades.md lists them. The number is replicated state and only
- * rises. A program refuses data of a format above its {@link #NEWEST}.
- *
- * <p>A change needs a new format if an older member would misread its data: a new log command, a new kind of row, or
- * objects or keys that an older server cannot use. A file or record that older releases can ignore needs none.
- *
- * <p>To add a format, make its number {@link #NEWEST}. Call {@code ClusterFormat.require} before the feature writes
- * anything, and show its refusal to the user. Add a data directory to {@code UpgradeTest}, each release's commit to
- * {@code ReleasesIT}, and the format to the manual.
+ * rises. A program refuses data of a format above its {@link #NEWEST}. docs/internals/contributing.md says how
+ * to add one.
  */
 public final class DataFormat {
   /** The format of every new store, and of every member that does not report one. */

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The only ways in which Keelson's answer may differ from the real one. Each has a row in docs/kubernetes.md. They are
+ * The only ways in which Keelson's answer may differ from the real one. Each has a row in the manual. They are
  * applied in this order, each to a copy of both answers, from which it removes its difference and nothing else.
  */
 enum AcceptedDifference {

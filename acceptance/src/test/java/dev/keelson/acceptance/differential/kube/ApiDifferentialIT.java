@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Random requests must have the same answers as on the real kube-apiserver 1.34.3. docs/testing.md has the options.
+ * Random requests must have the same answers as on the real kube-apiserver 1.34.3. See docs/internals/testing.md.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 @Tag("api")

@@ -45,7 +45,7 @@ final class RandomSchema {
       return NullNode.instance;
     }
     if (random.chance(oddPercent / 6)) {
-      // Kubernetes stores a list in a string that has a format. Keelson does not: see docs/kubernetes.md.
+      // Kubernetes stores a list in a string that has a format. Keelson does not: see docs/reference/kubernetes.md.
       return random.pick(ANY_TYPE.stream().filter(any -> !any.isArray() || !schema.has("format")).toList()).deepCopy();
     }
     return generator.value(random, oddPercent);

@@ -83,7 +83,7 @@ public final class MemberMetrics {
             () -> replica.figures().walFsyncs()));
   }
 
-  /** Keelson's own metrics, named after the write stages in docs/architecture.md. */
+  /** Keelson's own metrics, named after the write stages in docs/internals/store.md. */
   private List<Family> writes() {
     return List.of(
         Family.histogram("keelson_write_proposed_duration_seconds",
