@@ -82,9 +82,6 @@ stop() {
 publish() {
   local cache
   for cache; do
-    # Linux caches a file in the pieces in which it was written, up to 2 MB, and a process maps a piece as a whole.
-    dd if="$work/run/$cache.aot" of="$work/run/$cache.copy" bs=16k status=none
-    mv -f "$work/run/$cache".{copy,aot}
     chmod 644 "$work/run/$cache".aot{,.id}
     sync "$work/run/$cache.aot"
     rm -f "$home/lib/$cache.aot.id"

@@ -49,7 +49,6 @@ public final class Footprint {
   private final DoubleSupplier pressure;
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private @Nullable Pages pages;
-  private @Nullable ProgramFiles files;
 
   private Footprint(MemoryPoolMXBean eden, MemoryPoolMXBean old, Profile profile, Duration period,
       DoubleSupplier pressure) {
@@ -119,15 +118,9 @@ public final class Footprint {
       if (pages == null) {
         pages = new Pages();
       }
-      if (files == null || step == IdlePlan.Step.COLLECT) { // a process may be idle before it has loaded all libraries
-        files = ProgramFiles.read(Path.of("/proc/self"));
-      }
-      if (step != IdlePlan.Step.UNMAP) {
-        releaseEden(pages);
-        pages.trim();
-      }
-      files.forEachClean(pages::unmap);
-    } catch (IOException | RuntimeException unsupported) {
+      releaseEden(pages);
+      pages.trim();
+    } catch (RuntimeException unsupported) {
       LoggerFactory.getLogger(Footprint.class).debug("Failed to return unused memory: {}", unsupported.toString());
     }
   }

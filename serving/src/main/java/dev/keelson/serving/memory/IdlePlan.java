@@ -27,9 +27,7 @@ final class IdlePlan {
 
   enum Step {
     NONE,
-    /** Unmap the pages of the program's files. */
-    UNMAP,
-    /** Also return the pages of eden and of malloc. */
+    /** Return the pages of eden and of malloc. */
     RELEASE,
     /** Run a full collection first. */
     COLLECT
@@ -76,18 +74,12 @@ final class IdlePlan {
     }
     boolean touched = allocated - allocatedAtRelease >= Math.max(GAIN_BYTES_MIN, now.eden() / 8);
     boolean lasts = inPeriod * RELEASE_PERIODS < now.eden();
-    if (touched && lasts && sinceRelease >= RELEASE_PERIODS) {
-      return Step.RELEASE;
-    }
-    // The compilers go on working for a while, more and more rarely.
-    return Long.bitCount(idlePeriods - 1) == 1 ? Step.UNMAP : Step.NONE;
+    return touched && lasts && sinceRelease >= RELEASE_PERIODS ? Step.RELEASE : Step.NONE;
   }
 
   void done(Step step, Sample after) {
-    if (step != Step.UNMAP) {
-      allocatedAtRelease = allocated;
-      sinceRelease = 0;
-    }
+    allocatedAtRelease = allocated;
+    sinceRelease = 0;
     if (step == Step.COLLECT) {
       oldAtCollection = after.live();
       sinceCollection = 0;

@@ -32,11 +32,6 @@ final class Pages {
     }
   }
 
-  /** Removes the pages of a read-only file mapping from the process. The next access maps them again. */
-  void unmap(long address, long bytes) {
-    discard(MemorySegment.ofAddress(address), bytes);
-  }
-
   /**
    * Frees the pages behind an array of zeros, which still reads as zeros afterwards. If a collection moves the array
    * between the two calls, the range is still inside it, and the kernel refuses it unless it starts at a page.

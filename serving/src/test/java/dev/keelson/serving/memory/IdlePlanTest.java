@@ -35,19 +35,18 @@ final class IdlePlanTest {
   }
 
   @Test
-  void an_idle_process_is_paused_once_and_unmaps_files_more_and_more_rarely() {
-    assertEquals(".CU.U...U.......U", run(17, 0));
-    assertEquals("UUU", run(200, 0).replace(".", ""));
+  void an_idle_process_is_paused_once() {
+    assertEquals(".C" + ".".repeat(215), run(217, 0));
   }
 
   @Test
   void eden_is_released_again_when_an_eighth_of_it_has_been_used() {
-    assertEquals(".CU.U...R......R", run(16, 2));
+    assertEquals(".C......R......R", run(16, 2));
   }
 
   @Test
   void eden_is_not_released_if_it_would_be_full_before_the_next_time() {
-    assertEquals(".CU.U...U...", run(12, 26));
+    assertEquals(".C..........", run(12, 26));
   }
 
   @Test
