@@ -16,8 +16,8 @@ final class Services {
   private Services() {}
 
   /**
-   * The members share one machine's memory, so each has a smaller young generation than on a machine of its own, and
-   * C1 only. {@code KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4} gives them C2 as well.
+   * The members share one machine's memory, so each uses C1 only.
+   * {@code KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4} gives them C2 as well.
    *
    * <p>An installed server has a cgroup of its own. Here it shares one with the agent and the container runtime, whose
    * many threads would stretch a garbage collection to seconds while pods start. So it gets a higher priority.
@@ -27,7 +27,7 @@ final class Services {
     var families = layout.families(host.network().hasIpv6());
     return """
         #!/bin/sh
-        export KEELSON_JAVA_OPTS="-Xms112m -XX:NewSize=48m -XX:TieredStopAtLevel=1 ${KEELSON_JAVA_OPTS:-}"
+        export KEELSON_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${KEELSON_JAVA_OPTS:-}"
         cd %12$s || exit
         export %13$s=%14$s
         exec nice -n -10 %1$s server --name %2$s --data-dir %3$s \\

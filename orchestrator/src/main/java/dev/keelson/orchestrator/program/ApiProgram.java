@@ -17,7 +17,6 @@ import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
-import dev.keelson.serving.memory.Footprint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,7 +70,6 @@ final class ApiProgram {
   /** Serves until a signal or a fault ends the process. */
   int run(LogSettings log, StoreOpening opening) throws Exception {
     Logs.start(log.level(), log.outputs(), log.json());
-    Footprint.limit(Footprint.Profile.SERVER);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
     try {
       // A wrong flag is reported before the store has joined its cluster.

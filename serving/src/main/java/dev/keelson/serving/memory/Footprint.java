@@ -24,8 +24,6 @@ public final class Footprint {
   public enum Profile {
     /** Its heap is small enough to be left to the collector while it works. */
     MEMBER(Long.MAX_VALUE, 400 << 10),
-    /** Also idle while it renews the leases of some hundred nodes: 300 of them allocate more than 3 MB/s. */
-    SERVER(128 << 20, 6 << 20),
     /** A client of the Kubernetes API. */
     CLIENT(32 << 20, 2 << 20);
 

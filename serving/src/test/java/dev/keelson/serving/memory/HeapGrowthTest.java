@@ -24,7 +24,7 @@ final class HeapGrowthTest {
    * argument, it drops everything and waits until the heap has become small by itself.
    */
   public static void main(String[] arguments) throws InterruptedException {
-    Footprint.limit(Footprint.Profile.SERVER, Duration.ofMillis(100), () -> 0);
+    Footprint.limit(Footprint.Profile.CLIENT, Duration.ofMillis(100), () -> 0);
     var held = new ArrayDeque<byte[]>();
     for (int i = 0; i < ALL_PIECES; i++) {
       held.add(new byte[PIECE_BYTES]);
