@@ -1,6 +1,14 @@
 # Finds Java and the AOT caches, for the programs in bin/, which set $home first. Uses shell builtins where it can: a
 # process that is not started saves two milliseconds.
 
+# Options that bin/etcd and bin/keelson both set:
+#   ExitOnOutOfMemoryError  a process that has lost a thread must not continue
+#   MaxDirectMemorySize     limits Netty's buffers
+#   TrimNativeHeapInterval  returns the memory that compilers and compactions have freed
+#   -UsePerfData            avoids a file in /tmp
+#   -Xlog with aot=off      servers report an unusable AOT cache in their own log
+#   java.library.path       RocksDB would otherwise unpack its library to /tmp at every start
+
 # With less inlining and fewer passes over loops, C2 finishes in half the time
 # (docs/decisions/0006-launcher.md).
 # shellcheck disable=SC2034 # for the programs that read this
