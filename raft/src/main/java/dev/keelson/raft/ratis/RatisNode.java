@@ -112,7 +112,6 @@ final class RatisNode implements AutoCloseable {
       RatisInternals.startWithoutJmx(server, division);
       RatisInternals internals = new RatisInternals(division, machine::apply);
       machine.start(internals);
-      parts.direct().start(internals);
       appends.start(internals);
     } catch (IOException | ReflectiveOperationException | RuntimeException refused) {
       server.close();

@@ -139,7 +139,7 @@ public final class RatisReplica implements Replica {
 
   /** While {@code any} is true, the leader reports each commit to this member at once. It must not block. */
   public void reportWatchers(BooleanSupplier any) {
-    parts.direct.reportWatchers(any);
+    parts.watchers.readFrom(any);
   }
 
   /** Frees the space of the log now instead of after further writes. Only after {@link #start}. Never blocks. */

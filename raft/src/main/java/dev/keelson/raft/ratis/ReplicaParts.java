@@ -14,10 +14,10 @@ import dev.keelson.raft.proposal.LogWriter;
 import dev.keelson.raft.proposal.ProposalBook;
 import dev.keelson.raft.proposal.Proposer;
 import dev.keelson.raft.ratis.rpc.ApplyBacklog;
-import dev.keelson.raft.ratis.rpc.FollowerAppends;
 import dev.keelson.raft.ratis.rpc.FollowerSteps;
 import dev.keelson.raft.ratis.rpc.OldCopyCheck;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
+import dev.keelson.raft.ratis.rpc.WatcherReport;
 import dev.keelson.raft.read.AppliedIndex;
 import dev.keelson.raft.read.ConfirmationRounds;
 import dev.keelson.raft.read.LeaderQuestions;
@@ -37,7 +37,7 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
   final Transport transport;
   final AppliedIndex applied = new AppliedIndex();
   final ApplyBacklog backlog;
-  final FollowerAppends direct;
+  final WatcherReport watchers = new WatcherReport();
   final ProposalBook book;
   final RatisNode node;
   final Leadership leadership;
@@ -61,14 +61,13 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     LogPosition position = state.gate().applied();
     applied.advance(position.index());
     backlog = new ApplyBacklog(loop, applied);
-    direct = new FollowerAppends(loop);
     book = new ProposalBook(random, time);
     progress = new Progress(this, keeper);
 
     FaultHandler faults = dependencies.faults();
     var machine = new LogMachine(new EntryApplier(state.gate(), book, selfId, progress), position, faults, this, files);
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
-        transport.appenders, new FollowerSteps(loop), direct, backlog, transport.blankMember,
+        transport.appenders, new FollowerSteps(loop), watchers, backlog, transport.blankMember,
         new OldCopyCheck(selfId, faults), files), state.contents());
 
     var calls = new LeaderCalls(transport.links, transport.blankMember);

@@ -66,15 +66,14 @@ final class ReplicationTest {
 
   /** A member applies in its own loop only what it has also committed itself. Ratis commits the first entries. */
   @Test
-  void leader_and_follower_take_the_direct_path() throws Exception {
+  void the_leader_takes_the_direct_path() throws Exception {
     try (TestCluster cluster = TestCluster.calm(3, directory)) {
-      for (TestCluster.Running member : List.of(cluster.leader(), cluster.follower())) {
-        Await.until("a command is applied without Ratis' server", () -> member.replica()
-            .propose(putCommand("k", "v"), PATIENCE)
-            .thenApply(_ -> StackWalker.getInstance().walk(
-                frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".ApplyLoop"))))
-            .get());
-      }
+      TestCluster.Running leader = cluster.leader();
+      Await.until("a command is applied without Ratis' server", () -> leader.replica()
+          .propose(putCommand("k", "v"), PATIENCE)
+          .thenApply(_ -> StackWalker.getInstance().walk(
+              frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".ApplyLoop"))))
+          .get());
     }
   }
 

@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,9 +34,6 @@ public final class RatisInternals {
   private final RaftLog log;
   private final Object worker;
   private final Field segment;
-  private final AtomicLong installing;
-  private final Method updateLastRpcTime;
-  private final Object timeOnly;
   private final ApplyLoop applyLoop;
   private @Nullable Object knownSegment; // the log worker's
 
@@ -52,12 +48,6 @@ public final class RatisInternals {
     log = division.getRaftLog();
     worker = read(log, "fileLogWorker");
     segment = field(worker, "out");
-    installing = (AtomicLong) read(read(division, "snapshotInstallationHandler"), "inProgressInstallSnapshotIndex");
-    Class<?> updateType = Class.forName("org.apache.ratis.server.impl.FollowerState$UpdateType");
-    updateLastRpcTime = method(division, "updateLastRpcTime", updateType);
-    Field vote = updateType.getDeclaredField("REQUEST_VOTE"); // sets the time, and counts no open operation
-    vote.setAccessible(true);
-    timeOnly = vote.get(null);
 
     Map<?, ?> transactions = (Map<?, ?>) read(read(division, "transactionManager"), "contexts");
     Object state = read(division, "state");
@@ -118,12 +108,11 @@ public final class RatisInternals {
 
   /**
    * Commits up to {@code index}, as far as this member has the log on disk, and has the entries applied.
-   *
-   * @param leads if so, only an entry of {@code term} is committed (Raft §5.4.2)
+   * Only an entry of {@code term} is committed (Raft §5.4.2)
    */
-  public void commit(long index, long term, boolean leads) {
+  public void commit(long index, long term) {
     if (Math.min(index, log.getFlushIndex()) > log.getLastCommittedIndex()
-        && log.updateCommitIndex(index, term, leads)) {
+        && log.updateCommitIndex(index, term, true)) {
       applyLoop.committed();
     }
   }
@@ -150,20 +139,6 @@ public final class RatisInternals {
       durable.setLong(writes, Math.min(durable.getLong(writes), log.getFlushIndex()));
     } catch (IllegalAccessException broken) {
       throw new IllegalStateException("failed to access the writer of the Raft log", broken);
-    }
-  }
-
-  /** Whether Ratis has begun to install a checkpoint, and accepts no entries. */
-  public boolean isInstallingCheckpoint() {
-    return installing.get() != RaftLog.INVALID_LOG_INDEX;
-  }
-
-  /** A follower has heard from its leader. */
-  public void resetElectionTimer() {
-    try {
-      updateLastRpcTime.invoke(division, timeOnly);
-    } catch (ReflectiveOperationException broken) {
-      throw new IllegalStateException("failed to reset the election timer", broken);
     }
   }
 
@@ -201,8 +176,8 @@ public final class RatisInternals {
     return field;
   }
 
-  private static Method method(Object owner, String name, Class<?>... parameters) throws NoSuchMethodException {
-    Method method = owner.getClass().getDeclaredMethod(name, parameters);
+  private static Method method(Object owner, String name) throws NoSuchMethodException {
+    Method method = owner.getClass().getDeclaredMethod(name);
     method.setAccessible(true);
     return method;
   }

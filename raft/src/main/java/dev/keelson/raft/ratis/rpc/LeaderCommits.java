@@ -74,7 +74,7 @@ final class LeaderCommits {
       onDisk[i] = voter.equals(division.getId()) ? now.ratis.log().getFlushIndex() : matches.of(voter, now.term);
     }
     try {
-      now.ratis.commit(Math.min(ofMajority(onDisk), now.last), now.term, true);
+      now.ratis.commit(Math.min(ofMajority(onDisk), now.last), now.term);
       return true;
     } catch (IllegalStateException _) {
       return false; // the log is closing

@@ -260,8 +260,8 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   /**
-   * A request without the commit indexes of all members, which a follower can handle in {@link FollowerAppends}. Null
-   * if the term has ended: what was read from the log may then be another leader's.
+   * A request without the commit indexes of all members. Null if the term has ended: what was read from the log
+   * may then be another leader's.
    */
   private @Nullable AppendEntriesRequestProto brief(List<LogEntryProto> entries, TermIndex previous, long call) {
     AppendEntriesRequestProto request = AppendEntriesRequestProto.newBuilder()
@@ -382,7 +382,7 @@ final class PeerAppender extends LogAppenderBase {
     switch (reply.getResult()) {
       case SUCCESS -> {
         follower.updateCommitIndex(reply.getFollowerCommit());
-        if (!FollowerAppends.isUnwatched(reply)) {
+        if (!WatcherReport.isUnwatched(reply)) {
           commitNotices.expedite();
         }
         if (follower.updateMatchIndex(reply.getMatchIndex())) {

@@ -59,7 +59,7 @@ public final class PeerRpc implements RaftServerRpc {
   /** The dependencies that a replica provides. */
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
-      FollowerAppends direct, ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy,
+      WatcherReport watchers, ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy,
       LogFiles files) {
     public static final String KEY = "keelson.parts";
   }
@@ -208,20 +208,13 @@ public final class PeerRpc implements RaftServerRpc {
       if (!beat && offers.isSaving()) {
         throw new IOException("this member is saving the configuration of a checkpoint");
       }
-      CompletableFuture<AppendEntriesReplyProto> answer = parts.direct.append(request);
-      if (answer == null) {
-        if (beat && !parts.oldCopy.isWhole(request, last(self))) {
-          throw new IOException("this member has lost some of its data");
-        }
-        AppendEntriesRequestProto judged = ElectionGate.judge(server, request);
-        boolean replaces = !beat && request.getEntries(0).getIndex() < self.getRaftLog().getNextIndex();
-        answer = parts.steps.take(() -> server.appendEntriesAsync(judged));
-        if (replaces) {
-          parts.direct.pauseUntil(answer);
-        }
+      if (beat && !parts.oldCopy.isWhole(request, last(self))) {
+        throw new IOException("this member has lost some of its data");
       }
-      return (beat ? answer : confirmed(self, request, bytes, answer)).thenApply(reply ->
-          RaftMessages.payload(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex())));
+      AppendEntriesRequestProto judged = ElectionGate.judge(server, request);
+      CompletableFuture<AppendEntriesReplyProto> answer = parts.steps.take(() -> server.appendEntriesAsync(judged));
+      return (beat ? answer : confirmed(self, request, bytes, answer)).thenApply(reply -> RaftMessages.payload(
+          parts.watchers.addTo(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex()))));
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
     }

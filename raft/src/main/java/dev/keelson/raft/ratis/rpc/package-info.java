@@ -4,8 +4,8 @@
  *
  * <p>Enter at {@link dev.keelson.raft.ratis.rpc.PeerRpc}, which Ratis calls, or at {@link
  * dev.keelson.raft.ratis.rpc.Appenders} for the leader. The replica's loop handles what arrives; threads of Ratis send,
- * one for each follower. In the steady state, {@link dev.keelson.raft.ratis.rpc.LeaderAppends} and {@link
- * dev.keelson.raft.ratis.rpc.FollowerAppends} use Ratis' log directly.
+ * one for each follower. In the steady state, {@link dev.keelson.raft.ratis.rpc.LeaderAppends} uses Ratis' log
+ * directly.
  *
  * <p>Must not know: how a replica is put together, the state machine, what an entry contains.
  */
