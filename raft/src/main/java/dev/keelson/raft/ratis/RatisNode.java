@@ -109,7 +109,7 @@ final class RatisNode implements AutoCloseable {
     }
     try {
       RatisInternals.ignorePauses(server);
-      RatisInternals.startWithoutJmx(server, division);
+      server.start();
       RatisInternals internals = new RatisInternals(division, machine::apply);
       machine.start(internals);
       appends.start(internals);

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import javax.management.ObjectName;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -20,7 +19,6 @@ import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.apache.ratis.util.AwaitForSignal;
-import org.apache.ratis.util.JmxRegister;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.function.CheckedConsumer;
 import org.jspecify.annotations.Nullable;
@@ -82,20 +80,6 @@ public final class RatisInternals {
   public static void ignorePauses(RaftServer server) throws ReflectiveOperationException {
     Object monitor = read(server, "pauseMonitor");
     field(monitor, "handler").set(monitor, (CheckedConsumer<TimeDuration, IOException>) _ -> { });
-  }
-
-  /** Starts the server without its JMX bean, for which Java would set up all the platform's beans. */
-  public static void startWithoutJmx(RaftServer server, RaftServer.Division division)
-      throws IOException, ReflectiveOperationException {
-    Object bean = read(division, "jmxAdapter");
-    Field name = JmxRegister.class.getDeclaredField("registeredName");
-    name.setAccessible(true);
-    name.set(bean, ObjectName.WILDCARD); // Ratis takes it for registered
-    try {
-      server.start();
-    } finally {
-      name.set(bean, null);
-    }
   }
 
   public RaftServer.Division division() {
