@@ -5,6 +5,7 @@ import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.disk.ConfigurationFile;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.ratis.internal.RatisInternals;
+import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -37,6 +39,7 @@ final class LogMachine extends BaseStateMachine {
   private final FaultHandler faults;
   private final Events events;
   private final LogFiles files;
+  private final Consumer<Failpoint> failpoints;
   private final AtomicReference<@Nullable RatisInternals> internals = new AtomicReference<>();
   /** Up to here the state is on disk, and the log need not be replayed. */
   private final AtomicReference<LogPosition> durable;
@@ -58,11 +61,13 @@ final class LogMachine extends BaseStateMachine {
     CompletableFuture<LogPosition> installCheckpoint(long leaderId);
   }
 
-  LogMachine(EntryApplier applier, LogPosition applied, FaultHandler faults, Events events, LogFiles files) {
+  LogMachine(EntryApplier applier, LogPosition applied, FaultHandler faults, Events events, LogFiles files,
+      Consumer<Failpoint> failpoints) {
     this.applier = applier;
     this.faults = faults;
     this.events = events;
     this.files = files;
+    this.failpoints = failpoints;
     this.durable = new AtomicReference<>(applied);
   }
 
@@ -72,6 +77,7 @@ final class LogMachine extends BaseStateMachine {
 
   void durableTo(LogPosition position) {
     durable.set(position);
+    failpoints.accept(Failpoint.BEFORE_PURGE);
   }
 
   @Override
@@ -96,14 +102,17 @@ final class LogMachine extends BaseStateMachine {
   void apply(LogEntryProto entry) {
     LogPosition at = new LogPosition(entry.getTerm(), entry.getIndex());
     guarded(at, () -> {
+      failpoints.accept(Failpoint.BEFORE_APPLY);
       events.committed(at.index());
       applier.apply(at, entry.getStateMachineLogEntry().getLogData().toByteArray());
+      failpoints.accept(Failpoint.AFTER_APPLY);
     });
   }
 
   /** A failure leaves the entry unapplied, so that it stays in the log, and is saved after the restart. */
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+    failpoints.accept(Failpoint.BEFORE_CONFIGURATION_APPLY);
     try {
       new ConfigurationFile(files.directory()).ensure(
           LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(configuration).build());
@@ -137,6 +146,7 @@ final class LogMachine extends BaseStateMachine {
   /** Ratis is about to fsync entries. The file's directory entry must be on disk too, or they could be lost. */
   @Override
   public CompletableFuture<Void> flush(long index) {
+    failpoints.accept(Failpoint.BEFORE_FSYNC);
     try {
       RatisInternals ratis = internals.get();
       if (ratis == null || ratis.adoptSegment()) {
@@ -156,7 +166,9 @@ final class LogMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex first) {
     RaftPeerId leader = RaftPeerId.valueOf(role.getFollowerInfo().getLeaderInfo().getId().getId());
+    failpoints.accept(Failpoint.BEFORE_CHECKPOINT_FETCH);
     return events.installCheckpoint(MemberIds.of(leader)).thenApply(position -> {
+      failpoints.accept(Failpoint.AFTER_CHECKPOINT_INSTALL);
       durable.set(position);
       unfinished.set(first);
       return termIndex(position);

@@ -15,6 +15,7 @@ import dev.keelson.raft.checkpoint.CheckpointSender;
 import dev.keelson.raft.checkpoint.LogKeeper;
 import dev.keelson.raft.disk.SupersededMembers;
 import dev.keelson.raft.proposal.Limits;
+import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.raft.wire.Method;
 import dev.keelson.raft.wire.PeerListener;
 import dev.keelson.store.command.Command;
@@ -78,7 +79,7 @@ public final class RatisReplica implements Replica {
   public static RatisReplica open(
       ReplicaSettings settings, ReplicaDependencies dependencies, Time time, RandomGenerator random)
       throws IOException {
-    return open(settings, dependencies, time, random, PeerListener.Admission.ALL);
+    return open(settings, dependencies, time, random, PeerListener.Admission.ALL, _ -> { });
   }
 
   /**
@@ -88,11 +89,11 @@ public final class RatisReplica implements Replica {
    */
   static RatisReplica open(
       ReplicaSettings settings, ReplicaDependencies given, Time time, RandomGenerator random,
-      PeerListener.Admission admission) throws IOException {
+      PeerListener.Admission admission, Consumer<Failpoint> failpoints) throws IOException {
     ReplicaDependencies dependencies = given.withFirstFaultOnly();
     LocalState state = LocalState.recover(settings, dependencies.applier());
     Transport transport = new Transport(settings, dependencies, time, admission,
-        () -> state.contents().next() == 0 && dependencies.applier().applied().index() < 0);
+        () -> state.contents().next() == 0 && dependencies.applier().applied().index() < 0, failpoints);
     LogKeeper keeper = new LogKeeper(
         state.gate(), transport.links, state.staging(), settings.snapshotEntries(), dependencies.faults());
     try {

@@ -65,7 +65,8 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     progress = new Progress(this, keeper);
 
     FaultHandler faults = dependencies.faults();
-    var machine = new LogMachine(new EntryApplier(state.gate(), book, selfId, progress), position, faults, this, files);
+    var machine = new LogMachine(new EntryApplier(state.gate(), book, selfId, progress), position, faults, this, files,
+        transport.failpoints);
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
         transport.appenders, new FollowerSteps(loop), watchers, backlog, transport.blankMember,
         new OldCopyCheck(selfId, faults), files), state.contents());

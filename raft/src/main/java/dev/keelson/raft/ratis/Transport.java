@@ -5,6 +5,7 @@ import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.membership.BlankMemberCheck;
 import dev.keelson.raft.ratis.rpc.Appenders;
+import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.raft.traffic.AppendTraffic;
 import dev.keelson.raft.wire.Dialer;
 import dev.keelson.raft.wire.Links;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** A replica's loop and its connections to other members. It exists before Ratis' server, which sends through it. */
@@ -27,11 +29,13 @@ final class Transport {
   final AppendTraffic traffic;
   final Appenders appenders;
   final BlankMemberCheck blankMember;
+  final Consumer<Failpoint> failpoints;
   private boolean knowsMembers; // the loop's
 
   /** @param blank whether this member has neither log nor state */
   Transport(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, PeerListener.Admission admission,
-      BooleanSupplier blank) {
+      BooleanSupplier blank, Consumer<Failpoint> failpoints) {
+    this.failpoints = failpoints;
     long selfId = settings.memberId();
     loop = NettyLoop.start(
         "raft-" + Long.toHexString(selfId),
@@ -44,7 +48,7 @@ final class Transport {
     dependencies.tls().ifPresent(listener::secure);
     listener.on(Method.PROBE, nothing -> CompletableFuture.completedFuture(Payload.of(nothing)));
     traffic = new AppendTraffic(time);
-    appenders = new Appenders(traffic, loop, time, dependencies.faults());
+    appenders = new Appenders(traffic, loop, time, dependencies.faults(), failpoints);
     blankMember = new BlankMemberCheck(loop, links, selfId, dependencies.faults(), blank);
   }
 

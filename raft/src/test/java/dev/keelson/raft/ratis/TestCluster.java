@@ -8,6 +8,7 @@ import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReservedPorts;
+import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.model.Bytes;
@@ -43,7 +44,7 @@ final class TestCluster implements AutoCloseable {
   private final ConcurrentSkipListMap<Long, Running> running = new ConcurrentSkipListMap<>();
   private final List<Member> members = new ArrayList<>();
   private final ReservedPorts ports = new ReservedPorts();
-  private final Path directory;
+  private final Machines machines;
   private final Duration electionTimeout;
   private final long snapshotEntries;
   private long starts;
@@ -54,8 +55,21 @@ final class TestCluster implements AutoCloseable {
   /** A member that is up. */
   record Running(long id, RatisReplica replica, RecordingApplier applier) {}
 
-  private TestCluster(Path directory, int size, Duration electionTimeout, long snapshotEntries) throws IOException {
-    this.directory = directory;
+  /** What the members run on. */
+  @FunctionalInterface
+  interface Machines {
+    Path directory(long id);
+
+    /** The other member with the address at which member {@code from} reaches it. */
+    default Member route(long from, Member to) {
+      return to;
+    }
+
+    default void reached(long id, Failpoint point) {}
+  }
+
+  private TestCluster(Machines machines, int size, Duration electionTimeout, long snapshotEntries) throws IOException {
+    this.machines = machines;
     this.electionTimeout = electionTimeout;
     this.snapshotEntries = snapshotEntries;
     for (int i = 0; i < size; i++) {
@@ -89,7 +103,12 @@ final class TestCluster implements AutoCloseable {
 
   private static TestCluster of(int size, Path directory, Duration electionTimeout, long snapshotEntries)
       throws IOException {
-    TestCluster cluster = new TestCluster(directory, size, electionTimeout, snapshotEntries);
+    return on(id -> directory.resolve(Long.toHexString(id)), size, electionTimeout, snapshotEntries);
+  }
+
+  static TestCluster on(Machines machines, int size, Duration electionTimeout, long snapshotEntries)
+      throws IOException {
+    TestCluster cluster = new TestCluster(machines, size, electionTimeout, snapshotEntries);
     for (Member member : cluster.members) {
       cluster.start(member.id());
     }
@@ -101,8 +120,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   Running start(long id, ReplicaSettings.Start start) throws IOException {
-    RecordingApplier applier =
-        new RecordingApplier(directory.resolve(Long.toHexString(id)).resolve("state"), beforeInstall);
+    RecordingApplier applier = new RecordingApplier(machines.directory(id).resolve("state"), beforeInstall);
     ReplicaDependencies dependencies = new ReplicaDependencies(
         applier,
         question -> CompletableFuture.completedFuture(
@@ -112,7 +130,8 @@ final class TestCluster implements AutoCloseable {
         PeerPages.NONE,
         Optional.empty());
     RatisReplica replica = RatisReplica.open(
-        settings(id, start), dependencies, SystemTime.CLOCK, new SplittableRandom(id * 1_000 + starts++), network);
+        settings(id, start), dependencies, SystemTime.CLOCK, new SplittableRandom(id * 1_000 + starts++), network,
+        point -> machines.reached(id, point));
     replica.start();
     Running member = new Running(id, replica, applier);
     running.put(id, member);
@@ -134,8 +153,12 @@ final class TestCluster implements AutoCloseable {
     announceMembers();
   }
 
-  private void announceMembers() {
-    all().forEach(member -> member.replica().members(List.copyOf(members), Set.of()));
+  void announceMembers() {
+    all().forEach(member -> member.replica().members(seenBy(member.id()), Set.of()));
+  }
+
+  private List<Member> seenBy(long id) {
+    return members.stream().map(member -> machines.route(id, member)).toList();
   }
 
   ReplicaSettings settings(long id) {
@@ -146,9 +169,9 @@ final class TestCluster implements AutoCloseable {
     Member self = members.stream().filter(member -> member.id() == id).findFirst().orElseThrow();
     int port = java.net.URI.create(self.peerUrls().getFirst()).getPort();
     return new ReplicaSettings(
-        directory.resolve(Long.toHexString(id)).resolve("log"),
-        directory.resolve(Long.toHexString(id)).resolve("checkpoints"), 0xc1, id,
-        start == ReplicaSettings.Start.ALONE ? List.of(self) : members, start,
+        machines.directory(id).resolve("log"),
+        machines.directory(id).resolve("checkpoints"), 0xc1, id,
+        start == ReplicaSettings.Start.ALONE ? List.of(self) : seenBy(id), start,
         List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
         electionTimeout.dividedBy(5), electionTimeout, snapshotEntries, requestBytesMax, true);
   }

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -48,18 +49,21 @@ public final class Appenders implements Heartbeats {
   private final Time time;
   private final FaultHandler faults;
   private final Map<RaftPeerId, PeerAppender> current = new ConcurrentHashMap<>();
-  private final LeaderCommits commits = new LeaderCommits(this::matchIndex);
+  private final LeaderCommits commits;
+  private final Consumer<Failpoint> failpoints;
   /** The commit index that the followers' {@link CommitNotices} have seen. */
   private final AtomicLong reviewed = new AtomicLong(-1);
   private final AtomicBoolean listening = new AtomicBoolean();
   private final AtomicReference<RaftServer.@Nullable Division> division = new AtomicReference<>();
   private final AtomicReference<Answers> answers = new AtomicReference<>((_, _, _, _) -> {});
 
-  public Appenders(AppendTraffic traffic, Loop loop, Time time, FaultHandler faults) {
+  public Appenders(AppendTraffic traffic, Loop loop, Time time, FaultHandler faults, Consumer<Failpoint> failpoints) {
     this.traffic = traffic;
     this.loop = loop;
     this.time = time;
     this.faults = faults;
+    this.failpoints = failpoints;
+    commits = new LeaderCommits(this::matchIndex, failpoints);
   }
 
   /** Is notified when a follower has answered a request in the leader's term. */
@@ -130,6 +134,7 @@ public final class Appenders implements Heartbeats {
 
   /** The leader has appended an entry. The loop only. */
   void appended(LogEntryProto entry, TermIndex previous) {
+    failpoints.accept(Failpoint.AFTER_LEADER_APPEND);
     for (PeerAppender appender : current.values()) {
       appender.appended(entry, previous);
     }
@@ -202,6 +207,7 @@ public final class Appenders implements Heartbeats {
   /** Entries were received from the leader. */
   void received(long bytes) {
     traffic.received(bytes);
+    failpoints.accept(Failpoint.AFTER_FOLLOWER_APPEND);
   }
 
   /** A follower has answered. */

@@ -4,6 +4,7 @@ import dev.keelson.raft.ratis.internal.RatisInternals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderCommits {
   private final MatchIndexes matches;
+  private final Consumer<Failpoint> failpoints;
   private final AtomicReference<@Nullable Range> range = new AtomicReference<>();
 
   @FunctionalInterface
@@ -30,8 +32,9 @@ final class LeaderCommits {
   private record Range(
       RatisInternals ratis, long term, long last, RaftConfiguration configuration, List<RaftPeerId> voters) {}
 
-  LeaderCommits(MatchIndexes matches) {
+  LeaderCommits(MatchIndexes matches, Consumer<Failpoint> failpoints) {
     this.matches = matches;
+    this.failpoints = failpoints;
   }
 
   /** The leader has appended commands. Under Ratis' lock. */
@@ -73,6 +76,7 @@ final class LeaderCommits {
       RaftPeerId voter = now.voters.get(i);
       onDisk[i] = voter.equals(division.getId()) ? now.ratis.log().getFlushIndex() : matches.of(voter, now.term);
     }
+    failpoints.accept(Failpoint.BEFORE_COMMIT);
     try {
       now.ratis.commit(Math.min(ofMajority(onDisk), now.last), now.term);
       return true;
