@@ -35,7 +35,7 @@ final class Relay implements AutoCloseable {
 
   /** Drops all connections, and what they have not delivered. */
   void disconnect() throws IOException {
-    for (Socket socket : sockets) {
+    for (Socket socket : Set.copyOf(sockets)) {
       socket.close();
       sockets.remove(socket);
     }

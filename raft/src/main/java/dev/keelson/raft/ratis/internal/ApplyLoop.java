@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Ratis gets its thread back for everything else: other kinds of entries, its own commits, checkpoints, and the end.
  */
-final class ApplyLoop extends AwaitForSignal {
+public final class ApplyLoop extends AwaitForSignal {
   private final RaftLog log;
   private final RaftLogIndex applied;
   private final Thread thread;
@@ -25,7 +25,7 @@ final class ApplyLoop extends AwaitForSignal {
   /** True at first, because a signal may have gone to the object that this one replaces. */
   private final AtomicBoolean signalled = new AtomicBoolean(true);
 
-  ApplyLoop(RaftLog log, RaftLogIndex applied, Thread thread, Consumer<LogEntryProto> commands) {
+  public ApplyLoop(RaftLog log, RaftLogIndex applied, Thread thread, Consumer<LogEntryProto> commands) {
     super(thread.getName());
     this.log = log;
     this.applied = applied;
@@ -47,23 +47,31 @@ final class ApplyLoop extends AwaitForSignal {
   /** Has no timeout: Ratis needs one only because its own class loses a signal that comes before the wait. */
   @Override
   public boolean await(long time, TimeUnit unit) throws InterruptedException {
+    while (applyCommitted()) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      LockSupport.park(this);
+    }
+    return true;
+  }
+
+  /** Applies the committed commands. False if Ratis must get its thread back first. */
+  public boolean applyCommitted() {
     while (true) {
       long committed = log.getLastCommittedIndex(); // first: a checkpoint is signalled before it moves the index
       if (signalled.getAndSet(false)) {
+        return false;
+      }
+      if (applied.get() >= committed) {
         return true;
       }
-      if (applied.get() < committed) {
-        LogEntryProto next = read(applied.get() + 1);
-        if (next == null || !next.hasStateMachineLogEntry()) {
-          return true;
-        }
-        commands.accept(next);
-        applied.incrementAndGet(_ -> { });
-      } else if (Thread.interrupted()) {
-        throw new InterruptedException();
-      } else {
-        LockSupport.park(this);
+      LogEntryProto next = read(applied.get() + 1);
+      if (next == null || !next.hasStateMachineLogEntry()) {
+        return false;
       }
+      commands.accept(next);
+      applied.incrementAndGet(_ -> { });
     }
   }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The private parts of a started Ratis server that the direct path needs. If a release of Ratis has other names, no
  * member starts. Any thread, unless a method says otherwise.
  */
-public final class RatisInternals {
+public final class RatisInternals implements DirectLog {
   private final RaftServer.Division division;
   private final RaftLog log;
   private final Object worker;
@@ -82,18 +82,17 @@ public final class RatisInternals {
     field(monitor, "handler").set(monitor, (CheckedConsumer<TimeDuration, IOException>) _ -> { });
   }
 
+  @Override
   public RaftServer.Division division() {
     return division;
   }
 
+  @Override
   public RaftLog log() {
     return log;
   }
 
-  /**
-   * Commits up to {@code index}, as far as this member has the log on disk, and has the entries applied.
-   * Only an entry of {@code term} is committed (Raft §5.4.2)
-   */
+  @Override
   public void commit(long index, long term) {
     if (Math.min(index, log.getFlushIndex()) > log.getLastCommittedIndex()
         && log.updateCommitIndex(index, term, true)) {
@@ -101,7 +100,7 @@ public final class RatisInternals {
     }
   }
 
-  /** Runs {@code handler} on the log worker after each fsync. If it returns false, Ratis is notified as usual. */
+  @Override
   public void afterFlush(BooleanSupplier handler) throws ReflectiveOperationException {
     Runnable usual = (Runnable) read(worker, "submitUpdateCommitEvent");
     Object writes = read(worker, "writeTasks");

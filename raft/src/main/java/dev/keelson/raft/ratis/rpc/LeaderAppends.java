@@ -1,12 +1,13 @@
 package dev.keelson.raft.ratis.rpc;
 
 import dev.keelson.raft.proposal.LeaderLog;
-import dev.keelson.raft.ratis.internal.RatisInternals;
+import dev.keelson.raft.ratis.internal.DirectLog;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -31,7 +32,8 @@ public final class LeaderAppends implements LeaderLog {
   /** Its proposals are not sent again in this term. */
   private static final Appending GIVEN_UP = new Appending(true, CompletableFuture.completedFuture(null));
 
-  private final Appenders appenders;
+  private final LeaderCommits commits;
+  private final BiConsumer<LogEntryProto, TermIndex> send;
   /** Ratis identifies an entry by client and call number when it applies it. */
   private final ByteString client = ClientId.randomId().toByteString();
   private final AtomicReference<@Nullable Started> started = new AtomicReference<>();
@@ -39,16 +41,22 @@ public final class LeaderAppends implements LeaderLog {
   private final Queue<Unapplied> unapplied = new ConcurrentLinkedQueue<>();
   private long nextCall = 1;
 
-  private record Started(RatisInternals ratis, int entryBytesMax) {}
+  private record Started(DirectLog ratis, int entryBytesMax) {}
 
   private record Unapplied(long index, CompletableFuture<Void> settled) {}
 
   public LeaderAppends(Appenders appenders) {
-    this.appenders = appenders;
+    this(appenders.commits(), appenders::appended);
   }
 
-  public void start(RatisInternals ratis) throws ReflectiveOperationException {
-    ratis.afterFlush(appenders.commits()::flushed);
+  /** @param send passes an entry, and the position of the one before it, to the followers */
+  LeaderAppends(LeaderCommits commits, BiConsumer<LogEntryProto, TermIndex> send) {
+    this.commits = commits;
+    this.send = send;
+  }
+
+  public void start(DirectLog ratis) throws ReflectiveOperationException {
+    ratis.afterFlush(commits::flushed);
     var properties = ratis.division().getRaftServer().getProperties();
     started.set(new Started(ratis, RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSizeInt()));
   }
@@ -65,7 +73,7 @@ public final class LeaderAppends implements LeaderLog {
   }
 
   private Appending append(Started now, long term, byte[] commands) {
-    RatisInternals ratis = now.ratis;
+    DirectLog ratis = now.ratis;
     CompletableFuture<Void> settled = new CompletableFuture<>();
     TermIndex previous;
     LogEntryProto entry;
@@ -81,9 +89,9 @@ public final class LeaderAppends implements LeaderLog {
       }
       unapplied.add(new Unapplied(entry.getIndex(), settled));
       CompletableFuture<Long> _ = ratis.log().appendEntry(entry); // the state machine is notified of a failure
-      appenders.commits().appended(ratis, term, entry.getIndex());
+      commits.appended(ratis, term, entry.getIndex());
     }
-    appenders.appended(entry, previous); // while the log worker writes it
+    send.accept(entry, previous); // while the log worker writes it
     return new Appending(true, settled);
   }
 
@@ -106,14 +114,14 @@ public final class LeaderAppends implements LeaderLog {
     Started now = started.get();
     if (now != null) {
       synchronized (now.ratis.division()) {
-        appenders.commits().leaveToRatis(); // which waits for the successor's response
+        commits.leaveToRatis(); // which waits for the successor's response
       }
     }
     return CompletableFuture.completedFuture(transfer).thenCompose(Supplier::get)
         .whenComplete((_, _) -> transfers.decrementAndGet());
   }
 
-  private boolean leads(RatisInternals ratis, long term) {
+  private boolean leads(DirectLog ratis, long term) {
     DivisionInfo self = ratis.division().getInfo();
     return self.getLifeCycleState() == LifeCycle.State.RUNNING && self.isLeaderReady()
         && self.getCurrentTerm() == term && transfers.get() == 0 && ratis.log().isOpened();

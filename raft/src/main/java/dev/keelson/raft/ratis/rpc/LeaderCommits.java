@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis.rpc;
 
-import dev.keelson.raft.ratis.internal.RatisInternals;
+import dev.keelson.raft.ratis.internal.DirectLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,7 +30,7 @@ final class LeaderCommits {
 
   /** All uncommitted entries up to {@code last} are commands, for which a majority of these voters counts. */
   private record Range(
-      RatisInternals ratis, long term, long last, RaftConfiguration configuration, List<RaftPeerId> voters) {}
+      DirectLog ratis, long term, long last, RaftConfiguration configuration, List<RaftPeerId> voters) {}
 
   LeaderCommits(MatchIndexes matches, Consumer<Failpoint> failpoints) {
     this.matches = matches;
@@ -38,7 +38,7 @@ final class LeaderCommits {
   }
 
   /** The leader has appended commands. Under Ratis' lock. */
-  void appended(RatisInternals ratis, long term, long index) {
+  void appended(DirectLog ratis, long term, long index) {
     RaftConfiguration now = ratis.division().getRaftConf();
     Range before = range.get();
     if (before != null && before.term == term && before.configuration.equals(now)) {
