@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -49,7 +50,7 @@ final class RegisterClients implements AutoCloseable {
       thread.join();
     }
     TestCluster.Running leader = cluster.leader();
-    leader.replica().readBarrier(TestCluster.PATIENCE).get();
+    Await.until("it has applied all writes", () -> succeeds(leader.replica().readBarrier(TIMEOUT)));
     List<String> log = leader.applier().commands().stream().map(put -> ((Command.Put) put).value().toUtf8()).toList();
     assertEquals(List.of(), history.contradictions(log), "the history is not linearizable");
     cluster.awaitSame(1);
@@ -69,13 +70,19 @@ final class RegisterClients implements AutoCloseable {
     }
   }
 
+  /** A member that stops at this moment may never respond. */
+  private static boolean succeeds(CompletableFuture<?> response) {
+    return response.handle((_, failure) -> failure == null)
+        .completeOnTimeout(false, 2 * TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+  }
+
   /** An operation that fails is not recorded: a write may or may not take effect. */
   private boolean operate(TestCluster.Running at, boolean writes, String value) {
     long began = history.begin();
     CompletableFuture<?> response = writes
         ? at.replica().propose(TestCluster.putCommand(REGISTER, value), TIMEOUT)
         : at.replica().readBarrier(TIMEOUT);
-    boolean succeeded = response.handle((_, failure) -> failure == null).join();
+    boolean succeeded = succeeds(response);
     String found = at.applier().value(Bytes.utf8(REGISTER)).map(Bytes::toUtf8).orElse("");
     if (!succeeded || !alive.test(at)) {
       return false;
