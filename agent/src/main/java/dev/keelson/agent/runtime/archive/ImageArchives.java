@@ -94,6 +94,6 @@ public final class ImageArchives implements AutoCloseable {
 
   @Override
   public void close() {
-    worker.interrupt();
+    Worker.stop(worker);
   }
 }
