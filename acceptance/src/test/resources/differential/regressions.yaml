@@ -34,3 +34,5 @@
   VolumeAttachment: [7]
 "976387347":
   Service: [1]
+"1043489393":
+  Job: [0]

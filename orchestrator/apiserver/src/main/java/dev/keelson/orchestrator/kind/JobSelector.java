@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.value.Labels;
 
 /** Sets the selector of a Job to labels that no other job can have (batch strategy's generateSelector). */
 final class JobSelector {
@@ -42,7 +43,8 @@ final class JobSelector {
     var labels = spec.withObjectProperty("template").withObjectProperty("metadata").withObjectProperty("labels");
     labels.put(UID, uid).put(UID_BEFORE, uid).put(NAME, name).put(NAME_BEFORE, name);
     var own = job.path("metadata").path("labels");
-    if (own.isEmpty() || own instanceof InheritedLabels) {
+    // Kubernetes labels a Job that has no labels only after validation, so a bad name is no error of these labels.
+    if (own.isEmpty() ? Labels.value(name).isEmpty() : own instanceof InheritedLabels) {
       job.withObjectProperty("metadata").set("labels", labels.deepCopy()); // the default of a Job's labels
     }
     spec.withObjectProperty("selector").withObjectProperty("matchLabels").put(UID, uid);
