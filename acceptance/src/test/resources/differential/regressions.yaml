@@ -36,3 +36,4 @@
   Service: [1]
 "1043489393":
   Job: [0]
+  PersistentVolumeClaim: [2]

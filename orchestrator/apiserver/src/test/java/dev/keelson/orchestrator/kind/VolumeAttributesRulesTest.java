@@ -43,6 +43,15 @@ class VolumeAttributesRulesTest {
   }
 
   @Test
+  void a_bound_claim_may_change_its_size_but_not_remove_its_requests() {
+    var bound = claim("", "phase: Bound");
+    assertEquals("", CLAIMS.updated(bound, bound.replace("1Mi", "2Mi")));
+    var typed = "{apiVersion: v1, kind: PersistentVolumeClaim, " + bound.substring(1);
+    var errors = CLAIMS.updated(typed, typed.replace("requests: {storage: 1Mi}", ""));
+    assertTrue(errors.contains("spec: Forbidden: spec is immutable"), errors);
+  }
+
+  @Test
   void only_a_csi_volume_has_a_class() {
     assertEquals("spec.csi: Required value: has to be specified when using volumeAttributesClassName",
         RuleErrors.cluster("", "PersistentVolume").created("{spec: {volumeAttributesClassName: a,"

@@ -33,7 +33,9 @@ final class Claims {
         .filter(field -> spec.exact() ? !before.at(field).present() : before.at(field).blank())
         .forEach(field -> List.of(left, right).forEach(copy -> copy.remove(field)));
     if (old.at("status", "phase").is("Bound")) {
-      List.of(left, right).forEach(Claims::withoutSize);
+      if (spec.at("resources", "requests").present()) { // removing all requests is no resize
+        List.of(left, right).forEach(Claims::withoutSize);
+      }
       List.of(left, right).forEach(copy -> copy.remove(VolumeAttributes.FIELD));
     }
     if (!spec.with(left).sameAs(before.with(right))) {
