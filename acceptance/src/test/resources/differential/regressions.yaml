@@ -35,5 +35,6 @@
 "976387347":
   Service: [1]
 "1043489393":
+  HorizontalPodAutoscaler: [3]
   Job: [0]
   PersistentVolumeClaim: [2]

@@ -511,17 +511,26 @@ enum AcceptedDifference {
   EMPTY_VALUE_IN_AN_ATOMIC_LIST {
     @Override
     boolean concerns(Request request) {
-      return request.method().matches("PUT|PATCH") && !request.contentType().equals(Request.APPLY)
-          && !request.path().contains("/samples/")
-          && Stream.of(":[]", ":{}").anyMatch(request.body().toString()::contains);
+      return updatesBuiltInKind(request) && Stream.of(":[]", ":{}").anyMatch(request.body().toString()::contains);
     }
 
     @Override
     Pair remove(Pair pair) {
-      var body = pair.real().body();
-      return OWNED_LEAF.matcher(body.at("/metadata/managedFields").toString()).results().map(leaf -> leaf.group(1))
-          .filter(name -> body.findValues(name).stream().anyMatch(list -> list.path(0).isObject()))
-          .map(name -> withoutManagersOf(pair, "f:" + name)).filter(Pair::agrees).findFirst().orElse(pair);
+      return withoutManagersOfOneList(pair, _ -> true);
+    }
+  },
+
+  /** Kubernetes takes an atomic list for changed if it has a quantity such as 128Mi, whose number is divisible by 8. */
+  QUANTITY_IN_AN_ATOMIC_LIST {
+    @Override
+    boolean concerns(Request request) {
+      return updatesBuiltInKind(request);
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return withoutManagersOfOneList(pair, list -> BINARY_QUANTITY.matcher(list.toString()).results()
+          .anyMatch(quantity -> Long.parseLong(quantity.group(1)) % 8 == 0));
     }
   },
 
@@ -545,6 +554,7 @@ enum AcceptedDifference {
 
   private static final Pattern PADDED_ADDRESS =
       Pattern.compile("Invalid value: \" ?(?=[\\d.]*\\b0\\d)\\d+(\\.\\d+){3}(/\\d+)?\": ");
+  private static final Pattern BINARY_QUANTITY = Pattern.compile("\"(\\d{1,9})[KMG]i\"");
   private static final Pattern OWNED_LEAF = Pattern.compile("\"f:(\\w+)\":\\{}");
   private static final Pattern GO_STRUCT = Pattern.compile("\\w+ value: \\[?\\{(.*?[,{])?\"[A-Z][a-z]\\w*\":");
 
@@ -605,6 +615,19 @@ enum AcceptedDifference {
       body.withObject("/status").put("qosClass", real);
     }
     return new Pair(pair.real(), pair.ours().with(body));
+  }
+
+  private static boolean updatesBuiltInKind(Request request) {
+    return request.method().matches("PUT|PATCH") && !request.contentType().equals(Request.APPLY)
+        && !request.path().contains("/samples/");
+  }
+
+  /** Changes nothing unless the managers of one such atomic list of structs are the only difference. */
+  private static Pair withoutManagersOfOneList(Pair pair, Predicate<JsonNode> affected) {
+    var body = pair.real().body();
+    return OWNED_LEAF.matcher(body.at("/metadata/managedFields").toString()).results().map(leaf -> leaf.group(1))
+        .filter(name -> body.findValues(name).stream().anyMatch(affected.and(list -> list.path(0).isObject())))
+        .map(name -> withoutManagersOf(pair, "f:" + name)).filter(Pair::agrees).findFirst().orElse(pair);
   }
 
   private static Pair withoutManagersOf(Pair pair, String field) {
