@@ -38,3 +38,5 @@
   HorizontalPodAutoscaler: [3]
   Job: [0]
   PersistentVolumeClaim: [2]
+"657238883":
+  Service: [3]

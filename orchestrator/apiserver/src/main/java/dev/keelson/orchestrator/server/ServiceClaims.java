@@ -48,7 +48,8 @@ final class ServiceClaims implements Claims {
       return Optional.empty();
     }
     var errors = new ArrayList<FieldError>();
-    NetworkRules.CLUSTER_IPS.on(FieldValue.of(object, errors, release));
+    var service = FieldValue.of(object, errors, release);
+    NetworkRules.CLUSTER_IPS.on(service, service.with(old.orElseGet(object::objectNode)));
     if (!errors.isEmpty()) {
       throw Refusals.invalid("", "Service", Metadata.name(object), errors);
     }

@@ -17,6 +17,10 @@ final class ClusterIps {
   private ClusterIps() {}
 
   static void check(FieldValue spec) {
+    check(spec, false);
+  }
+
+  static void check(FieldValue spec, boolean wasHeadless) {
     var addresses = spec.at("clusterIPs");
     var families = spec.at("ipFamilies");
     if (spec.at("type").is("ExternalName")) {
@@ -35,6 +39,9 @@ final class ClusterIps {
     var list = addresses.blank() && !first.blank() ? List.of(first) : addresses.items();
     for (int i = 0; i < list.size(); i++) {
       var address = list.get(i);
+      if (wasHeadless && i > 0 && address.is("None") && list.getFirst().is("None")) {
+        continue; // refused as a whole; Kubernetes does not check the syntax of a value that the old Service has
+      }
       if (!address.is("None") || (i > 0 && spec.exact())) {
         Addresses.ip(address);
       } else if (list.size() > 1) {

@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.rules.network;
 import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
 
 import dev.keelson.orchestrator.rules.check.Change;
-import dev.keelson.orchestrator.rules.check.Check;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.value.NameRule;
 
@@ -11,8 +10,9 @@ import dev.keelson.orchestrator.value.NameRule;
 public final class NetworkRules {
   public static final KindRules SERVICE = KindRules.of(Services::check)
       .named(NameRule.OLD_LABEL).changing(Services::changed).status(Services::statusChanged);
-  /** The part of a Service's rules that allocation depends on. */
-  public static final Check CLUSTER_IPS = service -> ClusterIps.check(service.at("spec"));
+  /** The part of a Service's rules that allocation depends on. The old Service may be empty. */
+  public static final Change CLUSTER_IPS =
+      (service, old) -> ClusterIps.check(service.at("spec"), Services.headless(old.at("spec")));
   public static final KindRules ENDPOINTS = KindRules.of(Endpoints::check).with(PREFIX_RECHECKED);
   public static final KindRules ENDPOINT_SLICE = KindRules.of(Endpoints::slice).changing(Endpoints::sliceChanged)
       .with(PREFIX_RECHECKED);
