@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.cron;
 
+import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.value.CronSchedule;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.time.DateTimeException;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The scheduled times of a cron job. */
@@ -60,13 +62,10 @@ sealed interface Timetable {
     return schedule.contains("TZ=") && blank > 0 ? schedule.substring(schedule.indexOf('=') + 1, blank) : "";
   }
 
-  /** Go's {@code 1h30m} is ISO's {@code PT1H30M}; fractions of a second are for other uses. */
+  /** At least a second. Unlike Go, it takes units in upper case too, which stored cron jobs may have. */
   private static Duration length(String text) {
-    try {
-      var length = Duration.parse("PT" + text).truncatedTo(ChronoUnit.SECONDS);
-      return length.isPositive() ? length : Duration.ofSeconds(1);
-    } catch (DateTimeException wrong) {
-      throw new InvalidValue("failed to parse duration @every " + text);
-    }
+    var length = GoDuration.find(text.toLowerCase(Locale.ROOT))
+        .orElseThrow(() -> new InvalidValue("failed to parse duration @every " + text)).truncatedTo(ChronoUnit.SECONDS);
+    return length.isPositive() ? length : Duration.ofSeconds(1);
   }
 }

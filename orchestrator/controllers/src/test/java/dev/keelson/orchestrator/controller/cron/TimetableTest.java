@@ -23,6 +23,9 @@ class TimetableTest {
       "@daily,        Asia/Tokyo,      2026-01-01T12:00:00Z, 2026-01-01T15:00:00Z",
       "30 6 * * *,    Asia/Kolkata,    2026-01-01T01:00:00Z, 2026-01-02T01:00:00Z",
       "TZ=Asia/Tokyo 0 4 * * *, '',    2026-01-01T12:00:00Z, 2026-01-01T19:00:00Z",
+      "@every 1.5h,   '',              2026-01-01T12:00:01Z, 2026-01-01T13:30:01Z",
+      "@every 500ms,  '',              2026-01-01T12:00:01Z, 2026-01-01T12:00:02Z",
+      "@every 1H,     '',              2026-01-01T12:00:01Z, 2026-01-01T13:00:01Z",
       "@every 1h30m,  '',              2026-01-01T12:00:01Z, 2026-01-01T13:30:01Z"})
   void the_next_time(String schedule, String zone, Instant after, Instant expected) {
     assertEquals(Optional.of(expected), Timetable.parse(schedule, zone).next(after));
