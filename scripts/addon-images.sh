@@ -52,18 +52,29 @@ unpack_conda() {
     loader=$(ldd /bin/sh | awk '/ld-linux/ { print $1 }') && install -D "$loader" "root/usr$loader"
 }
 
-# unpack_debian SUITE PACKAGE...: also unpacks their libraries. apt gets a state of its own, and verifies the packages.
-unpack_debian() {
-  local suite=$1 mirror libraries package
-  shift
+# private_apt ARGUMENT...: apt-get with its state in the current directory. It verifies packages as usual.
+private_apt() {
+  apt-get -q -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::Cache=$PWD" \
+    -o "Dir::State::Lists=$PWD/lists" -o Dir::State::status=/dev/null -o Acquire::Languages=none "$@"
+}
+
+# update_private_apt SUITE TYPE...: a type is deb or deb-src.
+update_private_apt() {
+  local mirror type
   mirror=$(debian_mirror) || { echo "apt has no source for Debian's archive on this machine" && return 1; }
-  local apt=(apt-get -q -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::Cache=$PWD"
-    -o "Dir::State::Lists=$PWD/lists" -o Dir::State::status=/dev/null -o Acquire::Languages=none)
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" >sources.list
-  mkdir -p lists/partial && "${apt[@]}" update --error-on=any &&
-    "${apt[@]}" install --simulate --no-install-recommends "$@" >plan || return
+  for type in "${@:2}"; do
+    echo "$type [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $1 main"
+  done >sources.list
+  mkdir -p lists/partial && private_apt update --error-on=any
+}
+
+# unpack_debian SUITE PACKAGE...: also unpacks their libraries.
+unpack_debian() {
+  local suite=$1 libraries package
+  shift
+  update_private_apt "$suite" deb && private_apt install --simulate --no-install-recommends "$@" >plan || return
   mapfile -t libraries < <(awk '$1 == "Inst" && $2 ~ /^z?lib/ { print $2 }' plan)
-  "${apt[@]}" download "$@" "${libraries[@]}" || return
+  private_apt download "$@" "${libraries[@]}" || return
   for package in ./*.deb; do dpkg-deb -x "$package" root || return; done
   rm -rf root/usr/share/{locale,man} root/usr/lib/*/gconv
 }

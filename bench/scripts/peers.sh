@@ -32,32 +32,30 @@ needs_load_program() {
 
 # etcd's tools/benchmark. Neither Debian nor conda-forge ships it as a binary.
 add_load_program() {
-  local program=$peer_cache/benchmark work
+  local program=$peer_cache/benchmark
   if [[ ! -x $program ]]; then
     need_packages /usr/share/keyrings/debian-archive-keyring.gpg:debian-archive-keyring
     say "building etcd's load program from Debian's sources: some minutes, and 3 GB of temporary files"
     mkdir -p "$peer_cache"
-    work=$(mktemp -d "$peer_cache/fetch.XXXXXX")
-    (cd "$work" && fetch_load_sources && compile_load_program "$program") >"$work/log" 2>&1 ||
-      tail -n 20 "$work/log" >&2
-    rm -rf "${work:?}"
+    build_load_program "$program"
     [[ -x $program ]] || die "could not build etcd's tools/benchmark: see above, or set --benchmark=PROGRAM"
   fi
   bench_arguments+=("--benchmark=$program")
 }
 
+build_load_program() (
+  work=$(mktemp -d "$peer_cache/fetch.XXXXXX") || exit
+  trap 'rm -rf "${work:?}"' EXIT
+  (cd "$work" && fetch_load_sources && compile_load_program "$1") >"$work/log" 2>&1 || tail -n 20 "$work/log" >&2
+)
+
 # Unpacks Go and etcd's libraries into ./root. Only the source package has etcd's directory tools.
 fetch_load_sources() {
-  local mirror packages package
-  mirror=$(debian_mirror) || { echo "apt has no source for Debian's archive on this machine" && return 1; }
-  local apt=(apt-get -q -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::Cache=$PWD"
-    -o "Dir::State::Lists=$PWD/lists" -o Dir::State::status=/dev/null -o Acquire::Languages=none)
-  printf '%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s unstable main\n' \
-    deb "$mirror" deb-src "$mirror" >sources.list
-  mkdir -p lists/partial && "${apt[@]}" update --error-on=any &&
-    "${apt[@]}" install --simulate --no-install-recommends golang-etcd-server-dev golang-go >plan || return
+  local packages package
+  update_private_apt unstable deb deb-src &&
+    private_apt install --simulate --no-install-recommends golang-etcd-server-dev golang-go >plan || return
   mapfile -t packages < <(awk '$1 == "Inst" && $2 ~ /^golang/ { print $2 }' plan)
-  "${apt[@]}" download "${packages[@]}" && "${apt[@]}" source --download-only etcd || return
+  private_apt download "${packages[@]}" && private_apt source --download-only etcd || return
   for package in ./*.deb; do dpkg-deb -x "$package" root || return; done
   tar -xf etcd_*.orig.tar.?z -C root/usr/share/gocode/src/go.etcd.io/etcd --strip-components=1 \
     --wildcards '*/tools/benchmark'
