@@ -14,6 +14,8 @@ public record IdleMembers(Contest contest, List<Boolean> tlsModes) {
     for (boolean tls : tlsModes) {
       for (var side : contest.sides()) {
         try (var cluster = contest.start(side, Contest.MEMBERS, tls)) {
+          contest.time().pause(plan.idle()); // a member begins to compile in advance only when it is idle
+          contest.awaitQuiet(List.of(cluster));
           var rest = Rest.measure(cluster.pids(), plan.under(), plan.rest(), contest.time());
           var suffix = Contest.suffix(tls);
           rest.memory().dividedBy(Contest.MEMBERS).addTo(figures, side.name(), "idle member" + suffix);
@@ -26,7 +28,7 @@ public record IdleMembers(Contest contest, List<Boolean> tlsModes) {
     var noise = Rest.measure(List.of(), plan.under(), new Window(Duration.ZERO, plan.rest().warmUp()), contest.time())
         .diskMegabytesPerHour();
     contest.print("Idle members", """
-        The mean of three members, from %d s after their start for %d s; memory is read at the end.
+        The mean of three members, from %d s after their compilers have finished, for %d s; memory is read at the end.
         %s""".formatted(plan.rest().warmUp().toSeconds(), plan.rest().measured().toSeconds(), noise.isPresent()
         ? "Disk writes are the block device's. Without members it wrote %,.1f MB per hour."
             .formatted(noise.getAsDouble())
