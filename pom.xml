@@ -28,6 +28,7 @@
     <module>etcdctl-compat</module>
     <module>etcdutl</module>
     <module>orchestrator/fixtures</module>
+    <module>orchestrator/generator</module>
     <module>orchestrator/model</module>
     <module>orchestrator/cel</module>
     <module>orchestrator/apiserver</module>
@@ -201,6 +202,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-etcdctl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-generator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,6 +10,10 @@
   <artifactId>keelson-model</artifactId>
   <name>Keelson object model</name>
   <description>The Kubernetes object model and API client: schema, values, defaults, validation, codecs, informers.</description>
+  <properties>
+    <schema.tables>${project.basedir}/src/main/resources/dev/keelson/orchestrator/schema</schema.tables>
+    <views.sources>${project.build.directory}/generated-sources/views</views.sources>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.keelson</groupId>
@@ -45,6 +49,11 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-generator</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
@@ -59,4 +68,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>views</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>dev.keelson.orchestrator.generator.views.GenerateViews</mainClass>
+              <classpathScope>compile</classpathScope>
+              <sourceRoot>${views.sources}</sourceRoot>
+              <arguments>
+                <argument>${views.sources}</argument>
+                <argument>${schema.tables}/enumerations.tsv</argument>
+                <argument>${schema.tables}/kube-schema.tsv</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -55,7 +55,8 @@ final class ArchitectureTest {
 
   /** The packages of orchestrator/model. */
   private static final Set<String> MODEL = Set.of("client", "codec", "defaults", "metrics", "object", "pki", "pod",
-      "quota", "release", "rules", "schema", "selector", "status", "user", "value", "volume", "zpages");
+      "quota", "release", "rules", "schema", "selector", "status", "types", "user", "value", "view", "volume",
+      "zpages");
 
   @ArchTest
   static final ArchRule base_depends_on_nothing = noClasses()
@@ -120,6 +121,7 @@ final class ArchitectureTest {
           "dev.keelson.orchestrator.client..", "dev.keelson.orchestrator.value..", "dev.keelson.orchestrator.status..",
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
           "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release..",
+          "dev.keelson.orchestrator.types..", "dev.keelson.orchestrator.view..",
           "dev.keelson.orchestrator.volume.."))));
 
   /** The TLS package can accept any certificate, so its use is restricted. */

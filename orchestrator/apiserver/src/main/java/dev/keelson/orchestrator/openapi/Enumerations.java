@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** The possible values of text fields, from {@code enumerations.tsv}. Validation has its own lists. */
 final class Enumerations {
-  private static final String FILE = "enumerations.tsv";
+  private static final String FILE = "/dev/keelson/orchestrator/schema/enumerations.tsv";
 
   private final Map<String, List<String>> values = new HashMap<>();
 

@@ -36,11 +36,15 @@ public record Kind(String group, String version, String kind, boolean clusterSco
     var groupVersion = row.name().groupVersion();
     var slash = groupVersion.indexOf('/');
     var folder = groupVersion.substring(0, slash);
-    return new Kind(GROUPS.getOrDefault(folder, folder), groupVersion.substring(slash + 1), row.name().type(),
+    return new Kind(groupOf(folder), groupVersion.substring(slash + 1), row.name().type(),
         row.clusterScoped(), shape);
   }
 
   /** The table names groups as k8s.io/api names its folders. */
+  public static String groupOf(String folder) {
+    return GROUPS.getOrDefault(folder, folder);
+  }
+
   private static Map<String, String> groups() {
     return Map.ofEntries(
         Map.entry("core", ""),

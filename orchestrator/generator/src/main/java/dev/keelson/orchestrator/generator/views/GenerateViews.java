@@ -1,0 +1,31 @@
+package dev.keelson.orchestrator.generator.views;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+
+/** The step of the model's build that writes the views. */
+public final class GenerateViews {
+  private GenerateViews() {}
+
+  public static void main(String[] args) throws IOException {
+    if (args.length < 3) {
+      throw new IllegalArgumentException("usage: GenerateViews OUTPUT-DIRECTORY ENUMERATIONS SCHEMA...");
+    }
+    var schema = new ArrayList<String>();
+    for (int i = 2; i < args.length; i++) {
+      schema.addAll(Files.readAllLines(Path.of(args[i])));
+    }
+    var types = new Types(schema, Files.readAllLines(Path.of(args[1])));
+    var sources = new SourceTree(Path.of(args[0]));
+    for (var struct : types.structs()) {
+      sources.write(struct.javaPackage(), struct.name(), ViewSource.of(types, struct));
+    }
+    for (var enumeration : types.enumerations().entrySet()) {
+      var type = enumeration.getKey();
+      sources.write(type.javaPackage(), type.name(), EnumSource.of(type, enumeration.getValue()));
+    }
+    sources.deleteStale();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.keelson.orchestrator.types;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.view.View;
+
+/** An object of any kind, built-in or custom. The views of kinds extend it. */
+public class ApiObject extends View {
+  public static final String API_VERSION_FIELD = "apiVersion";
+  public static final String KIND_FIELD = "kind";
+  public static final String METADATA_FIELD = "metadata";
+
+  protected ApiObject(JsonNode json) {
+    super(json);
+  }
+
+  public static ApiObject of(JsonNode json) {
+    return new ApiObject(json);
+  }
+
+  @Override
+  public ApiObject copy() {
+    return new ApiObject(copiedTree());
+  }
+
+  public String apiVersion() {
+    return json().path(API_VERSION_FIELD).asText("");
+  }
+
+  public String kind() {
+    return json().path(KIND_FIELD).asText("");
+  }
+
+  public ObjectMeta metadata() {
+    return ObjectMeta.of(json().path(METADATA_FIELD));
+  }
+
+  public ObjectMeta editMetadata() {
+    return ObjectMeta.of(ensureObject(METADATA_FIELD));
+  }
+
+  public final String name() {
+    return metadata().name();
+  }
+
+  public final String namespace() {
+    return metadata().namespace();
+  }
+
+  public final String uid() {
+    return metadata().uid();
+  }
+
+  /** Empty if it has none with this key. */
+  public final String label(String key) {
+    return metadata().labels().getOrZero(key);
+  }
+
+  /** Empty if it has none with this key. */
+  public final String annotation(String key) {
+    return metadata().annotations().getOrZero(key);
+  }
+
+  public final boolean isDeleting() {
+    return metadata().hasDeletionTimestamp();
+  }
+}
