@@ -88,6 +88,7 @@
                 <argument>${views.sources}</argument>
                 <argument>${schema.tables}/enumerations.tsv</argument>
                 <argument>${schema.tables}/kube-schema.tsv</argument>
+                <argument>${project.basedir}/src/main/schema/unserved-types.tsv</argument>
               </arguments>
             </configuration>
           </execution>
