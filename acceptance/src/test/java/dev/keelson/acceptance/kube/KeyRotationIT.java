@@ -26,6 +26,7 @@ import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.pki.NodeRotation;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -133,7 +134,8 @@ final class KeyRotationIT {
     var follower = parts.add(RotationFollower.start(
         NodeRotation.AUTHORITIES, "n1", client, new AuthorityAdoption(member, servers, serving, _ -> { })));
     var _ = parts.add(Informer.start(client, ResourceTypes.NODES, Selection.ofFields("metadata.name=n1"),
-        new SplittableRandom(1))).listen((_, after) -> after.ifPresent(follower::nodeChanged));
+        new SplittableRandom(1)))
+              .listen((_, after) -> after.map(Node::of).ifPresent(follower::nodeChanged));
   }
 
   private String accountToken(JoiningServer server) {

@@ -1,8 +1,10 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +24,10 @@ public final class AdmissionChecks {
   /**
    * Why the pod is rejected; empty if it is admitted.
    *
-   * @param node the Node object
    * @param running the node's other pods that have not terminated
    * @param pressures the node's current pressure conditions
    */
-  public static Optional<Refusal> refusal(
-      ObjectNode node, Collection<ObjectNode> running, ObjectNode pod, Set<Pressure> pressures) {
+  public static Optional<Refusal> refusal(Node node, Collection<Pod> running, Pod pod, Set<Pressure> pressures) {
     if (PodPriority.isCritical(pod)) {
       return affinity(node, pod).or(() -> ports(running, pod)).or(() -> noVictims(node, running, pod))
           .or(() -> shortage(node, running, pod));
@@ -38,10 +38,10 @@ public final class AdmissionChecks {
         .or(() -> ports(running, pod));
   }
 
-  private static Optional<Refusal> pressure(ObjectNode pod, Set<Pressure> pressures) {
+  private static Optional<Refusal> pressure(Pod pod, Set<Pressure> pressures) {
     boolean onlyMemory = pressures.equals(Set.of(Pressure.MEMORY));
     if (pressures.isEmpty()
-        || (onlyMemory && (QosClass.of(pod.path("spec")) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod)))) {
+        || (onlyMemory && (QosClass.of(pod.spec()) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod)))) {
       return Optional.empty();
     }
     var conditions = pressures.stream().sorted().map(Pressure::condition).toList();
@@ -49,25 +49,25 @@ public final class AdmissionChecks {
         "The node had condition: [" + String.join(" ", conditions) + "]. "));
   }
 
-  private static boolean toleratesMemoryPressure(ObjectNode pod) {
-    for (var toleration : pod.path("spec").path("tolerations")) {
-      var key = toleration.path("key").asText();
-      var effect = toleration.path("effect").asText();
+  private static boolean toleratesMemoryPressure(Pod pod) {
+    for (var toleration : pod.spec().tolerations()) {
+      var key = toleration.key();
+      var effect = toleration.effect();
       if ((key.isEmpty() || key.equals("node.kubernetes.io/memory-pressure"))
-          && (effect.isEmpty() || effect.equals("NoSchedule"))) {
+          && (effect == TaintEffect.UNSET || effect == TaintEffect.NO_SCHEDULE)) {
         return true;
       }
     }
     return false;
   }
 
-  private static Optional<Refusal> shortage(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+  private static Optional<Refusal> shortage(Node node, Collection<Pod> running, Pod pod) {
     return Demand.shortages(node, running, pod).stream().findFirst()
         .map(first -> new Refusal("OutOf" + first.resource(), first.message()));
   }
 
   /** A critical pod for which {@link Preemption} cannot make room. */
-  private static Optional<Refusal> noVictims(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+  private static Optional<Refusal> noVictims(Node node, Collection<Pod> running, Pod pod) {
     var missing = Preemption.unobtainable(node, running, pod).entrySet().stream()
         .map(each -> "(res: " + each.getKey() + ", q: " + each.getValue() + "), ").collect(Collectors.joining());
     return missing.isEmpty() ? Optional.empty() : Optional.of(new Refusal("UnexpectedAdmissionError",
@@ -75,12 +75,12 @@ public final class AdmissionChecks {
             + " to preempt: no set of running pods found to reclaim resources: [" + missing + "]"));
   }
 
-  private static Optional<Refusal> affinity(ObjectNode node, ObjectNode pod) {
+  private static Optional<Refusal> affinity(Node node, Pod pod) {
     return NodeMatch.matches(node, pod) ? Optional.empty()
         : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
   }
 
-  private static Optional<Refusal> ports(Collection<ObjectNode> running, ObjectNode pod) {
+  private static Optional<Refusal> ports(Collection<Pod> running, Pod pod) {
     var wanted = HostPort.of(pod);
     boolean taken = !wanted.isEmpty() && running.stream().map(HostPort::of).flatMap(List::stream)
         .anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));

@@ -1,14 +1,13 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.AdmissionChecks.Refusal;
-import dev.keelson.agent.pod.spec.AppArmorProfile;
+import dev.keelson.agent.pod.spec.AppArmorRequest;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Rejects pods with an AppArmor profile if the kernel does not support AppArmor. */
 public final class AppArmor {
@@ -25,11 +24,10 @@ public final class AppArmor {
   }
 
   /** Why the pod is rejected; empty if it is admitted. */
-  public static Optional<Refusal> refusal(boolean enabled, ObjectNode pod) {
-    var spec = pod.path("spec");
-    boolean wanted = Stream.of(spec.path("initContainers"), spec.path("containers")).flatMap(JsonNode::valueStream)
-        .flatMap(container -> AppArmorProfile.of(pod, container).stream())
-        .anyMatch(profile -> profile.type() != AppArmorProfile.Type.UNCONFINED);
+  public static Optional<Refusal> refusal(boolean enabled, Pod pod) {
+    boolean wanted = Containers.withResources(pod.spec()).stream()
+        .flatMap(container -> AppArmorRequest.of(pod, container).stream())
+        .anyMatch(profile -> profile.type() != AppArmorRequest.Type.UNCONFINED);
     return enabled || !wanted ? Optional.empty()
         : Optional.of(new Refusal("AppArmor", "Cannot enforce AppArmor: AppArmor is not enabled on the host"));
   }

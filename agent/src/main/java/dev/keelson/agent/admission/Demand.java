@@ -1,9 +1,10 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.ReportedResources;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
@@ -28,32 +29,32 @@ final class Demand {
   }
 
   /** The requests of a pod, including 1 of the resource "pods". */
-  static Map<String, Long> of(ObjectNode pod) {
+  static Map<String, Long> of(Pod pod) {
     var amounts = new HashMap<String, Long>();
     requests(pod).forEach((name, amount) -> amounts.put(name, number(name, amount)));
     return amounts;
   }
 
   /** How much must be freed for the pod, by resource. */
-  static Map<String, Long> missing(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+  static Map<String, Long> missing(Node node, Collection<Pod> running, Pod pod) {
     var missing = new TreeMap<String, Long>();
     shortages(node, running, pod).forEach(shortage -> missing.put(shortage.resource(), shortage.missing()));
     return missing;
   }
 
   /** Sorted by resource. */
-  static List<Shortage> shortages(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
-    var allocatable = node.path("status").path("allocatable");
+  static List<Shortage> shortages(Node node, Collection<Pod> running, Pod pod) {
+    var allocatable = node.status().allocatable().texts();
     var used = new HashMap<String, Quantity>();
     running.forEach(each -> requests(each).forEach((name, amount) -> used.merge(name, amount, Quantity::plus)));
     var requested = requests(pod);
     // An extended resource that the node does not list belongs to the cluster, and a scheduler extender counts it.
-    requested.keySet().removeIf(name -> ReportedResources.isExtended(name) && !allocatable.has(name));
+    requested.keySet().removeIf(name -> ReportedResources.isExtended(name) && !allocatable.containsKey(name));
     // A pod that asks for none of a resource fits, also after the capacity was lowered below what is in use.
     requested.values().removeIf(amount -> amount.compareTo(Quantity.ZERO) == 0);
     var shortages = new ArrayList<Shortage>();
     requested.forEach((name, amount) -> {
-      var capacity = quantity(allocatable.path(name).asText("0"));
+      var capacity = quantity(allocatable.getOrDefault(name, "0"));
       var taken = used.getOrDefault(name, Quantity.ZERO);
       if (taken.plus(amount).compareTo(capacity) > 0) {
         shortages.add(new Shortage(name, number(name, amount), number(name, taken), number(name, capacity),
@@ -63,8 +64,8 @@ final class Demand {
     return shortages;
   }
 
-  private static Map<String, Quantity> requests(ObjectNode pod) {
-    var requests = new TreeMap<>(PodAmounts.requests(pod.path("spec")).byName());
+  private static Map<String, Quantity> requests(Pod pod) {
+    var requests = new TreeMap<>(PodAmounts.requests(pod.spec()).byName());
     if (PodClaims.any(pod)) {
       requests.keySet().removeIf(name -> PodClaims.provide(pod, name));
     }

@@ -1,7 +1,8 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.admission.AdmissionChecks.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.SupplementalGroupsPolicy;
 import java.util.Optional;
 
 /** Rejects {@code supplementalGroupsPolicy: Strict} where the runtime would add the image's groups all the same. */
@@ -10,12 +11,12 @@ public final class GroupsPolicy {
 
   private GroupsPolicy() {}
 
-  public static boolean isStrict(JsonNode pod) {
-    return pod.at("/spec/securityContext/supplementalGroupsPolicy").asText("").equals("Strict");
+  public static boolean isStrict(Pod pod) {
+    return pod.spec().securityContext().supplementalGroupsPolicy() == SupplementalGroupsPolicy.STRICT;
   }
 
   /** Empty if the pod does not need the feature, or the runtime has it. */
-  public static Optional<Refusal> refusal(boolean supported, JsonNode pod) {
+  public static Optional<Refusal> refusal(boolean supported, Pod pod) {
     return supported || !isStrict(pod) ? Optional.empty()
         : Optional.of(new Refusal("SupplementalGroupsPolicyNotSupported", UNSUPPORTED));
   }

@@ -1,21 +1,22 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A port of the node that a pod uses. */
-record HostPort(String address, String protocol, int port) {
+record HostPort(String address, Protocol protocol, int port) {
   private static final String EVERY = "0.0.0.0";
 
-  static List<HostPort> of(JsonNode pod) {
+  static List<HostPort> of(Pod pod) {
     var ports = new ArrayList<HostPort>();
-    for (var container : pod.path("spec").path("containers")) {
-      for (var port : container.path("ports")) {
-        if (port.path("hostPort").asInt(0) > 0) {
-          var address = port.path("hostIP").asText("");
-          ports.add(new HostPort(address.isEmpty() ? EVERY : address, port.path("protocol").asText("TCP"),
-              port.path("hostPort").asInt()));
+    for (var container : pod.spec().containers()) {
+      for (var port : container.ports()) {
+        if (port.hostPort() > 0) {
+          var address = port.hostIP();
+          ports.add(new HostPort(address.isEmpty() ? EVERY : address, port.protocol().orElse(Protocol.TCP),
+              port.hostPort()));
         }
       }
     }
@@ -24,7 +25,7 @@ record HostPort(String address, String protocol, int port) {
 
   /** Whether the two ports conflict. */
   boolean conflictsWith(HostPort other) {
-    return port == other.port && protocol.equals(other.protocol)
+    return port == other.port && protocol == other.protocol
         && (address.equals(other.address) || address.equals(EVERY) || other.address.equals(EVERY));
   }
 }

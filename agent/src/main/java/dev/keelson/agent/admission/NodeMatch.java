@@ -1,17 +1,18 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Checks a pod's nodeSelector and required node affinity against a node. */
 final class NodeMatch {
   private NodeMatch() {}
 
-  static boolean matches(JsonNode node, JsonNode pod) {
-    var spec = pod.path("spec");
-    var required = spec.path("affinity").path("nodeAffinity").path("requiredDuringSchedulingIgnoredDuringExecution");
-    return LabelSelector.ofLabels(spec.path("nodeSelector")).matches(node.path("metadata").path("labels"))
+  static boolean matches(Node node, Pod pod) {
+    var spec = pod.spec();
+    var required = spec.affinity().nodeAffinity().requiredDuringSchedulingIgnoredDuringExecution();
+    return LabelSelector.ofLabels(spec.nodeSelector()).matches(node.metadata().labels())
         && NodeSelector.matches(required, node);
   }
 }

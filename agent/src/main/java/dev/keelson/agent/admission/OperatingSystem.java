@@ -1,6 +1,6 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Optional;
 
 /**
@@ -13,12 +13,12 @@ public final class OperatingSystem {
   private OperatingSystem() {}
 
   /** Why a pod is rejected, in kubelet's words. */
-  public static Optional<AdmissionChecks.Refusal> refusal(ObjectNode pod) {
-    if (!pod.path("metadata").path("labels").path("kubernetes.io/os").asText(LINUX).equals(LINUX)) {
+  public static Optional<AdmissionChecks.Refusal> refusal(Pod pod) {
+    if (!pod.metadata().labels().getOrDefault("kubernetes.io/os", LINUX).equals(LINUX)) {
       return Optional.of(new AdmissionChecks.Refusal("PodOSSelectorNodeLabelDoesNotMatch",
           "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"));
     }
-    if (!pod.path("spec").path("os").path("name").asText(LINUX).equals(LINUX)) {
+    if (pod.spec().os().hasName() && !pod.spec().os().name().equals(LINUX)) {
       return Optional.of(new AdmissionChecks.Refusal("PodOSNotSupported",
           "Failed to admit pod as the OS field doesn't match node OS"));
     }

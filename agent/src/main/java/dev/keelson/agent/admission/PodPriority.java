@@ -1,6 +1,6 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** The priority of a pod. Critical pods are admitted under node pressure, and never evicted. */
 public final class PodPriority {
@@ -12,12 +12,12 @@ public final class PodPriority {
   private PodPriority() {}
 
   /** Static pods, and pods of the system priority classes. */
-  public static boolean isCritical(JsonNode pod) {
-    var source = pod.path("metadata").path("annotations").path(SOURCE).asText("api");
+  public static boolean isCritical(Pod pod) {
+    var source = pod.metadata().annotations().getOrDefault(SOURCE, "api");
     return !source.equals("api") || priority(pod) >= CRITICAL_MIN;
   }
 
-  public static int priority(JsonNode pod) {
-    return pod.path("spec").path("priority").asInt(0);
+  public static int priority(Pod pod) {
+    return pod.spec().priority().orElse(0);
   }
 }

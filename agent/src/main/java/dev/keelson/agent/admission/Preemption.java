@@ -1,7 +1,8 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,16 +18,16 @@ public final class Preemption {
   private Preemption() {}
 
   /** Empty if the pod is not critical, if it fits, or if it would not fit even without all pods that it outranks. */
-  public static List<ObjectNode> victims(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+  public static List<Pod> victims(Node node, Collection<Pod> running, Pod pod) {
     if (!PodPriority.isCritical(pod) || !unobtainable(node, running, pod).isEmpty()) {
       return List.of();
     }
     var missing = Demand.missing(node, running, pod);
-    var victims = new ArrayList<ObjectNode>();
+    var victims = new ArrayList<Pod>();
     var lowerClasses = new ArrayList<>(candidates(running, pod));
     for (var qos : List.of(QosClass.GUARANTEED, QosClass.BURSTABLE, QosClass.BEST_EFFORT)) {
       var ofClass = new ArrayList<>(
-          lowerClasses.stream().filter(each -> QosClass.of(each.path("spec")) == qos).toList());
+          lowerClasses.stream().filter(each -> QosClass.of(each.spec()) == qos).toList());
       lowerClasses.removeAll(ofClass);
       // A class gives only what the lower classes cannot.
       var share = without(without(missing, victims), lowerClasses);
@@ -41,29 +42,29 @@ public final class Preemption {
   }
 
   /** What the pod would still lack, by resource, after all pods that it outranks are gone. */
-  static Map<String, Long> unobtainable(ObjectNode node, Collection<ObjectNode> running, ObjectNode pod) {
+  static Map<String, Long> unobtainable(Node node, Collection<Pod> running, Pod pod) {
     return without(Demand.missing(node, running, pod), candidates(running, pod));
   }
 
-  private static List<ObjectNode> candidates(Collection<ObjectNode> running, ObjectNode critical) {
+  private static List<Pod> candidates(Collection<Pod> running, Pod critical) {
     return running.stream().filter(pod -> !PodPriority.isCritical(pod)
-        || (pod.path("spec").has("priority") && PodPriority.priority(pod) < PodPriority.priority(critical))).toList();
+        || (pod.spec().hasPriority() && PodPriority.priority(pod) < PodPriority.priority(critical))).toList();
   }
 
-  private static ObjectNode closest(List<ObjectNode> pods, Map<String, Long> missing) {
-    return pods.stream().min(Comparator.comparingDouble((ObjectNode pod) -> distance(pod, missing))
+  private static Pod closest(List<Pod> pods, Map<String, Long> missing) {
+    return pods.stream().min(Comparator.comparingDouble((Pod pod) -> distance(pod, missing))
         .thenComparingLong(pod -> Demand.of(pod).getOrDefault("memory", 0L))
         .thenComparingLong(pod -> Demand.of(pod).getOrDefault("cpu", 0L))).orElseThrow();
   }
 
   /** By fractions, so that bytes do not outweigh processors. 0 if the pod frees all that is missing. */
-  private static double distance(ObjectNode pod, Map<String, Long> missing) {
+  private static double distance(Pod pod, Map<String, Long> missing) {
     var left = without(missing, List.of(pod));
     return missing.entrySet().stream()
         .mapToDouble(each -> Math.pow(left.getOrDefault(each.getKey(), 0L) / (double) each.getValue(), 2)).sum();
   }
 
-  private static Map<String, Long> without(Map<String, Long> missing, List<ObjectNode> pods) {
+  private static Map<String, Long> without(Map<String, Long> missing, List<Pod> pods) {
     var left = new TreeMap<>(missing);
     for (var pod : pods) {
       Demand.of(pod).forEach(

@@ -1,7 +1,8 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -16,8 +17,7 @@ public final class ResizeChecks {
    * @param pod with its allocated size
    * @param resized the same pod with its desired size
    */
-  public static Optional<PendingResize> refusal(
-      ObjectNode node, Collection<ObjectNode> others, ObjectNode pod, ObjectNode resized) {
+  public static Optional<PendingResize> refusal(Node node, Collection<Pod> others, Pod pod, Pod resized) {
     var allocated = Demand.of(pod);
     var shortages = Demand.shortages(node, others, resized).stream()
         .filter(each -> each.requested() > allocated.getOrDefault(each.resource(), 0L)).toList();

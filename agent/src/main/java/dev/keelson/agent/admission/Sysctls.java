@@ -1,7 +1,7 @@
 package dev.keelson.agent.admission;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.AdmissionChecks.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,17 +27,16 @@ public record Sysctls(List<String> patterns) {
   }
 
   /** Why the pod is rejected; empty if all its sysctls are allowed. */
-  public Optional<Refusal> refusal(ObjectNode pod) {
-    var spec = pod.path("spec");
-    for (var sysctl : spec.path("securityContext").path("sysctls")) {
-      var name = dotted(sysctl.path("name").asText());
+  public Optional<Refusal> refusal(Pod pod) {
+    var spec = pod.spec();
+    for (var sysctl : spec.securityContext().sysctls()) {
+      var name = dotted(sysctl.name());
       var namespace = namespace(name);
       if (patterns.stream().noneMatch(pattern -> matches(pattern, name))) {
         return refusal("\"" + name + "\" not allowlisted");
       }
-      if (spec.path("host" + namespace).asBoolean(false)) {
-        return refusal("\"" + name + "\" not allowed with host " + (namespace.equals("IPC") ? "ipc" : "net")
-            + " enabled");
+      if (namespace.equals("ipc") ? spec.hostIPC() : namespace.equals("net") && spec.hostNetwork()) {
+        return refusal("\"" + name + "\" not allowed with host " + namespace + " enabled");
       }
     }
     return Optional.empty();
@@ -58,11 +57,11 @@ public record Sysctls(List<String> patterns) {
     return slash < 0 || (dot >= 0 && dot < slash) ? name : name.replace('.', '\0').replace('/', '.').replace('\0', '/');
   }
 
-  /** The kernel namespace of a sysctl, as in {@code hostNetwork} and {@code hostIPC}; empty if it has none. */
+  /** The kernel namespace of a sysctl, as messages name it; empty if it has none. */
   private static String namespace(String name) {
     if (name.startsWith("net.")) {
-      return "Network";
+      return "net";
     }
-    return name.matches("kernel\\.(sem|shm.*|msg.*)|fs\\.mqueue\\..*") ? "IPC" : "";
+    return name.matches("kernel\\.(sem|shm.*|msg.*)|fs\\.mqueue\\..*") ? "ipc" : "";
   }
 }

@@ -1,10 +1,10 @@
 package dev.keelson.agent.cgroup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Map;
 
 /**
@@ -29,7 +29,7 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
    *
    * @param machineMemoryBytes the machine's total memory
    */
-  public static ContainerResources of(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
+  public static ContainerResources of(Pod pod, Container container, long machineMemoryBytes) {
     var limits = limits(pod, container);
     var requests = PodAmounts.requestsOf(container).over(limits); // a missing request defaults to the limit
     return new ContainerResources(CpuShare.shares(requests.get("cpu").milliValue()),
@@ -38,8 +38,8 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
   }
 
   /** A container without a limit of its own has the pod-level limit. */
-  static Amounts limits(ObjectNode pod, JsonNode container) {
-    return PodAmounts.limitsOf(container).positive().over(PodAmounts.limitsOf(pod.path("spec")));
+  static Amounts limits(Pod pod, Container container) {
+    return PodAmounts.limitsOf(container).positive().over(PodAmounts.limitsOf(pod.spec()));
   }
 
   ContainerResources withLimits(long cpuQuota, long memoryLimitBytes) {
@@ -51,11 +51,11 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
     return new ContainerResources(cpuShares, cpuQuota, cpuPeriod, memoryLimitBytes, oomScoreAdj, files, hugePages);
   }
 
-  private static int oomScoreAdj(ObjectNode pod, JsonNode container, long machineMemory) {
-    if (pod.path("spec").path("priorityClassName").asText().equals(NODE_CRITICAL)) {
+  private static int oomScoreAdj(Pod pod, Container container, long machineMemory) {
+    if (pod.spec().priorityClassName().equals(NODE_CRITICAL)) {
       return OOM_GUARANTEED;
     }
-    return switch (QosClass.of(pod.path("spec"))) {
+    return switch (QosClass.of(pod.spec())) {
       case GUARANTEED -> OOM_GUARANTEED;
       case BEST_EFFORT -> OOM_BEST_EFFORT;
       // The more memory a container requests, the later it is killed.
@@ -65,14 +65,14 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
   }
 
   /** Its own request, and an equal share of what the pod-level request has beyond those of all containers. */
-  private static long memoryRequest(ObjectNode pod, JsonNode container) {
+  private static long memoryRequest(Pod pod, Container container) {
     long own = PodAmounts.requestsOf(container).over(PodAmounts.limitsOf(container)).get("memory").value();
-    var spec = pod.path("spec");
+    var spec = pod.spec();
     long ofPod = PodAmounts.requestsOf(spec).get("memory").value();
     if (ofPod == 0) {
       return own;
     }
     long spare = Math.max(0, ofPod - PodAmounts.containerRequests(spec).get("memory").value());
-    return own + spare / (spec.path("containers").size() + spec.path("initContainers").size());
+    return own + spare / (spec.containers().size() + spec.initContainers().size());
   }
 }

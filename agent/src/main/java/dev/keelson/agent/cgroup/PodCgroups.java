@@ -1,10 +1,9 @@
 package dev.keelson.agent.cgroup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.file.Mount;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,36 +83,36 @@ public final class PodCgroups {
    *
    * @return the cgroup parent for the container runtime
    */
-  public String prepare(ObjectNode pod) throws IOException {
+  public String prepare(Pod pod) throws IOException {
     var path = path(pod);
     widen(pod);
     if (losesOomKills()) {
-      oomKills.follow(Metadata.uid(pod), tree.usage(path).map(Usage::oomKills).orElse(0L));
+      oomKills.follow(pod.uid(), tree.usage(path).map(Usage::oomKills).orElse(0L));
     }
     return "/" + path;
   }
 
   /** Raises the limits of a pod's cgroup to the pod's size. If it has containers, none is lowered. */
-  public void widen(ObjectNode pod) throws IOException {
+  public void widen(Pod pod) throws IOException {
     var path = path(pod);
     write(pod, tree.children(path).isEmpty() ? limits(pod) : limits(pod).atLeast(tree.ceilings(path)));
   }
 
   /** Sets the limits of a pod's cgroup to the pod's size. Those of its containers must not be higher. */
-  public void resize(ObjectNode pod) throws IOException {
+  public void resize(Pod pod) throws IOException {
     write(pod, limits(pod));
   }
 
-  private GroupLimits limits(ObjectNode pod) {
-    return PodLimits.of(pod, QosClass.of(pod.path("spec")), podPidsMax, hugePages);
+  private GroupLimits limits(Pod pod) {
+    return PodLimits.of(pod, QosClass.of(pod.spec()), podPidsMax, hugePages);
   }
 
-  private void write(ObjectNode pod, GroupLimits limits) throws IOException {
+  private void write(Pod pod, GroupLimits limits) throws IOException {
     writer.prepare(path(pod), limits);
-    if (QosClass.of(pod.path("spec")) == QosClass.BURSTABLE) {
+    if (QosClass.of(pod.spec()) == QosClass.BURSTABLE) {
       lock.lock();
       try {
-        burstableMillis.put(Metadata.uid(pod), PodLimits.cpuMillis(pod));
+        burstableMillis.put(pod.uid(), PodLimits.cpuMillis(pod));
         shareBurstable();
       } finally {
         lock.unlock();
@@ -122,23 +121,23 @@ public final class PodCgroups {
   }
 
   /** Whether a container's cgroup has other CPU or memory limits. False without a cgroup, as in a VM. */
-  public boolean differs(ObjectNode pod, String containerId, ContainerResources resources) throws IOException {
+  public boolean differs(Pod pod, String containerId, ContainerResources resources) throws IOException {
     return ceilings(pod, containerId).filter(present -> !present.match(resources)).isPresent();
   }
 
   /** The new resources of a container without the limits that they raise; empty if they lower none. */
-  public Optional<ContainerResources> decreases(ObjectNode pod, String containerId, ContainerResources resources)
+  public Optional<ContainerResources> decreases(Pod pod, String containerId, ContainerResources resources)
       throws IOException {
     return ceilings(pod, containerId).flatMap(present -> present.decreases(resources));
   }
 
-  private Optional<Ceilings> ceilings(ObjectNode pod, String containerId) throws IOException {
+  private Optional<Ceilings> ceilings(Pod pod, String containerId) throws IOException {
     var group = containerGroups(pod).get(containerId);
     return group == null ? Optional.empty() : Optional.of(tree.ceilings(group.substring(1)));
   }
 
   /** The limits of one of a pod's containers on this machine. */
-  public ContainerResources resources(ObjectNode pod, JsonNode container, long machineMemoryBytes) {
+  public ContainerResources resources(Pod pod, Container container, long machineMemoryBytes) {
     return ContainerResources.of(pod, container, machineMemoryBytes)
         .with(tree.containerFiles(driver.top()), hugePages.limits(ContainerResources.limits(pod, container)));
   }
@@ -152,7 +151,7 @@ public final class PodCgroups {
    * Whether the kernel killed a container for lack of memory, where the runtime may have missed that. Must be called
    * for each container that died of SIGKILL, so that no kill is attributed to a later one.
    */
-  public boolean wasOomKilled(ObjectNode pod, String container, String id) {
+  public boolean wasOomKilled(Pod pod, String container, String id) {
     if (!losesOomKills()) {
       return false;
     }
@@ -161,7 +160,7 @@ public final class PodCgroups {
       for (var other : containerUsages(pod).entrySet()) {
         kills -= other.getKey().equals(id) ? 0 : other.getValue().oomKills();
       }
-      return oomKills.attribute(Metadata.uid(pod), container, id, kills);
+      return oomKills.attribute(pod.uid(), container, id, kills);
     } catch (IOException _) {
       return false; // a group was removed meanwhile; the runtime's reason stands
     }
@@ -203,7 +202,7 @@ public final class PodCgroups {
   }
 
   /** Empty when the pod has no group. */
-  public Optional<Usage> usage(ObjectNode pod) throws IOException {
+  public Optional<Usage> usage(Pod pod) throws IOException {
     return tree.usage(path(pod));
   }
 
@@ -213,12 +212,12 @@ public final class PodCgroups {
   }
 
   /** The ids of a pod's containers, its sandbox's among them. */
-  public Set<String> containerIds(ObjectNode pod) throws IOException {
+  public Set<String> containerIds(Pod pod) throws IOException {
     return containerGroups(pod).keySet();
   }
 
   /** By the ids of a pod's containers, its sandbox's among them. */
-  public Map<String, Usage> containerUsages(ObjectNode pod) throws IOException {
+  public Map<String, Usage> containerUsages(Pod pod) throws IOException {
     var usages = new TreeMap<String, Usage>();
     for (var group : containerGroups(pod).entrySet()) {
       usage(group.getValue()).ifPresent(usage -> usages.put(group.getKey(), usage));
@@ -227,7 +226,7 @@ public final class PodCgroups {
   }
 
   /** The absolute paths of the groups of a pod's containers and sandbox, by their ids. */
-  public Map<String, String> containerGroups(ObjectNode pod) throws IOException {
+  public Map<String, String> containerGroups(Pod pod) throws IOException {
     var groups = new TreeMap<String, String>();
     var path = path(pod);
     for (var name : tree.children(path)) {
@@ -242,7 +241,7 @@ public final class PodCgroups {
   }
 
   /** Any process of a pod's containers, which sees the pod's network; empty when none runs. */
-  public Optional<Long> process(ObjectNode pod) throws IOException {
+  public Optional<Long> process(Pod pod) throws IOException {
     for (var group : containerGroups(pod).values()) {
       var processes = tree.processes(group.substring(1));
       if (!processes.isEmpty()) {
@@ -262,12 +261,12 @@ public final class PodCgroups {
   }
 
   /** The pod's cgroup parent for the container runtime. */
-  public String parent(ObjectNode pod) {
+  public String parent(Pod pod) {
     return "/" + path(pod);
   }
 
-  private String path(ObjectNode pod) {
-    return driver.path(QosClass.of(pod.path("spec")), Metadata.uid(pod));
+  private String path(Pod pod) {
+    return driver.path(QosClass.of(pod.spec()), pod.uid());
   }
 
   /** The CPU shares of the burstable group follow the sum of its pods' requests. */

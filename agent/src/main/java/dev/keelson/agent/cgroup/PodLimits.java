@@ -1,8 +1,8 @@
 package dev.keelson.agent.cgroup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 
 /** Computes the limits of a pod's control group. */
@@ -10,8 +10,8 @@ final class PodLimits {
   private PodLimits() {}
 
   /** @param pidsMax the same for every pod, or {@link GroupLimits#NONE} */
-  static GroupLimits of(JsonNode pod, QosClass quality, long pidsMax, HugePages hugePages) {
-    var spec = pod.path("spec");
+  static GroupLimits of(Pod pod, QosClass quality, long pidsMax, HugePages hugePages) {
+    var spec = pod.spec();
     var pages = hugePages.limits(PodAmounts.requests(spec));
     if (quality == QosClass.BEST_EFFORT) {
       return new GroupLimits(CpuShare.SHARES_MIN, GroupLimits.NONE, GroupLimits.NONE, pidsMax, pages);
@@ -21,7 +21,7 @@ final class PodLimits {
         PodAmounts.cgroupLimit(spec, "memory").map(Quantity::value).orElse(GroupLimits.NONE), pidsMax, pages);
   }
 
-  static long cpuMillis(JsonNode pod) {
-    return PodAmounts.requests(pod.path("spec")).get("cpu").milliValue();
+  static long cpuMillis(Pod pod) {
+    return PodAmounts.requests(pod.spec()).get("cpu").milliValue();
   }
 }

@@ -1,14 +1,14 @@
 package dev.keelson.agent.csi;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.agent.plugin.PluginHandler;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
 import dev.keelson.serving.metrics.Family;
 import io.grpc.Status;
 import java.time.Duration;
@@ -71,7 +71,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   }
 
   /** For an informer of nodes. */
-  public void nodeChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  public void nodeChanged(Optional<Node> before, Optional<Node> after) {
     reporter.nodeChanged(before, after);
   }
 
@@ -142,8 +142,8 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
 
   private Optional<Duration> updatePeriod(String driver) {
     try {
-      return client.find(ResourceTypes.CSI_DRIVERS, ObjectKey.of(driver))
-          .map(found -> Duration.ofSeconds(found.at("/spec/nodeAllocatableUpdatePeriodSeconds").asLong()))
+      return client.find(CSIDriver.TYPE, ObjectKey.of(driver))
+          .map(found -> Duration.ofSeconds(found.spec().nodeAllocatableUpdatePeriodSeconds().orElse(0)))
           .filter(Duration::isPositive);
     } catch (Refusal | Unreachable failed) {
       return Optional.empty();

@@ -1,9 +1,8 @@
 package dev.keelson.agent.csi;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.proto.NodeGetInfoRequest;
 import dev.keelson.agent.csi.proto.NodeGrpc;
+import dev.keelson.orchestrator.types.storage.v1.CSINodeDriver;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -24,11 +23,11 @@ record DriverInfo(String name, String nodeId, long volumesMax, Map<String, Strin
   }
 
   /** Its item in a CSINode's {@code spec.drivers}. */
-  ObjectNode entry() {
-    var entry = JsonNodeFactory.instance.objectNode().put("name", name).put("nodeID", nodeId);
-    new TreeSet<>(topology.keySet()).forEach(key -> entry.withArrayProperty("topologyKeys").add(key));
+  CSINodeDriver entry() {
+    var entry = CSINodeDriver.empty().setName(name).setNodeID(nodeId);
+    new TreeSet<>(topology.keySet()).forEach(key -> entry.editTopologyKeys().add(key));
     if (volumesMax > 0) {
-      entry.putObject("allocatable").put("count", (int) Math.min(volumesMax, Integer.MAX_VALUE));
+      entry.editAllocatable().setCount((int) Math.min(volumesMax, Integer.MAX_VALUE));
     }
     return entry;
   }

@@ -1,16 +1,16 @@
 package dev.keelson.agent.csi;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.types.storage.v1.CSINode;
+import dev.keelson.orchestrator.types.storage.v1.CSINodeDriver;
 import dev.keelson.orchestrator.volume.AzureVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.Collection;
@@ -28,42 +28,42 @@ final class DriverRecords {
 
   private final ApiClient client;
   private final ObjectKey key;
-  private ObjectNode node;
-  private ObjectNode csiNode;
+  private Node node;
+  private CSINode csiNode;
 
   /** Reads both objects, and creates the CSINode if it is missing. */
   DriverRecords(ApiClient client, String name) {
     this.client = client;
     this.key = ObjectKey.of(name);
-    this.node = client.get(ResourceTypes.NODES, key);
+    this.node = client.get(Node.TYPE, key);
     this.csiNode = ownCsiNode(client, node);
   }
 
-  private static ObjectNode ownCsiNode(ApiClient client, ObjectNode node) {
+  private static CSINode ownCsiNode(ApiClient client, Node node) {
     var key = ObjectKey.of(node);
     var plugins = String.join(",", AzureVolumes.PLUGINS);
-    var found = client.find(ResourceTypes.CSI_NODES, key).orElse(null);
-    if (found != null && found.at("/metadata/ownerReferences").findValuesAsText("uid").contains(Metadata.uid(node))) {
-      if (VolumeAnnotations.get(found, AzureVolumes.MIGRATED_PLUGINS).equals(plugins)) {
+    var found = client.find(CSINode.TYPE, key).orElse(null);
+    if (found != null && found.metadata().ownerReferences().stream().anyMatch(each -> each.uid().equals(node.uid()))) {
+      if (found.annotation(AzureVolumes.MIGRATED_PLUGINS).equals(plugins)) {
         return found;
       }
       VolumeAnnotations.put(found, AzureVolumes.MIGRATED_PLUGINS, plugins);
-      return client.update(ResourceTypes.CSI_NODES, found);
+      return client.update(CSINode.TYPE, found);
     }
     if (found != null) { // of an earlier Node with this name, so the garbage collector may delete it at any time
-      client.deleteIfThere(ResourceTypes.CSI_NODES, key, Deletion.usual().ifUid(Metadata.uid(found)));
+      client.deleteIfThere(CSINode.TYPE, key, Deletion.usual().ifUid(found.uid()));
     }
-    var fresh = JsonNodeFactory.instance.objectNode();
-    fresh.putObject("metadata").put("name", key.name()).putArray("ownerReferences").addObject()
-        .put("apiVersion", "v1").put("kind", "Node").put("name", key.name()).put("uid", Metadata.uid(node));
+    var fresh = CSINode.empty();
+    fresh.editMetadata().setName(key.name()).editOwnerReferences()
+        .add(OwnerReference.empty().setApiVersion("v1").setKind("Node").setName(key.name()).setUid(node.uid()));
     VolumeAnnotations.put(fresh, AzureVolumes.MIGRATED_PLUGINS, plugins);
-    fresh.putObject("spec").putArray("drivers");
-    return client.create(ResourceTypes.CSI_NODES, "", fresh);
+    fresh.editSpec().setDrivers(List.of());
+    return client.create(CSINode.TYPE, "", fresh);
   }
 
   /** The part of a Node that these records depend on. If it changes, they have to be written again. */
-  static List<String> basis(JsonNode node) {
-    return List.of(Metadata.uid(node), VolumeAnnotations.get(node, NODE_IDS));
+  static List<String> basis(Node node) {
+    return List.of(node.uid(), node.annotation(NODE_IDS));
   }
 
   /**
@@ -92,19 +92,19 @@ final class DriverRecords {
   }
 
   private Optional<String> install(DriverInfo driver) {
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Node.empty();
     for (var label : driver.topology().entrySet()) {
-      var present = node.path("metadata").path("labels").path(label.getKey());
-      if (!present.isTextual()) {
-        body.withObject("/metadata/labels").put(label.getKey(), label.getValue());
-      } else if (!present.asText().equals(label.getValue())) {
+      var present = node.metadata().labels().get(label.getKey());
+      if (present == null) {
+        body.editMetadata().editLabels().put(label.getKey(), label.getValue());
+      } else if (!present.equals(label.getValue())) {
         return Optional.of(("detected topology value collision: driver reported \"%s\":\"%s\" but existing label is"
-            + " \"%1$s\":\"%s\"").formatted(label.getKey(), label.getValue(), present.asText()));
+            + " \"%1$s\":\"%s\"").formatted(label.getKey(), label.getValue(), present));
       }
     }
     try {
       if (!body.isEmpty()) { // first, because provisioners expect a label for each key in the CSINode
-        node = client.patch(ResourceTypes.NODES, key, Patch.merge(body));
+        node = client.patch(Node.TYPE, key, Patch.merge(body));
       }
       put(driver);
       return Optional.empty();
@@ -137,34 +137,37 @@ final class DriverRecords {
   }
 
   /** Servers write an absent list as null. */
-  private static List<Object> fields(JsonNode entry) {
-    return List.of(entry.path("nodeID").asText(), entry.path("topologyKeys").valueStream().toList(),
-        entry.path("allocatable").path("count").asLong(-1));
+  private static List<Object> fields(CSINodeDriver entry) {
+    return List.of(entry.nodeID(), entry.topologyKeys(), entry.allocatable().count());
   }
 
-  private Map<String, JsonNode> entries() {
-    var entries = new TreeMap<String, JsonNode>();
-    csiNode.path("spec").path("drivers").forEach(entry -> entries.put(entry.path("name").asText(), entry));
+  private Map<String, CSINodeDriver> entries() {
+    var entries = new TreeMap<String, CSINodeDriver>();
+    csiNode.spec().drivers().forEach(entry -> entries.put(entry.name(), entry));
     return entries;
   }
 
-  private void store(Map<String, JsonNode> entries) {
-    var next = csiNode.deepCopy();
-    next.withObjectProperty("spec").putArray("drivers").addAll(entries.values());
-    csiNode = client.update(ResourceTypes.CSI_NODES, next);
+  private void store(Map<String, CSINodeDriver> entries) {
+    var next = csiNode.copy();
+    next.editSpec().setDrivers(entries.values());
+    csiNode = client.update(CSINode.TYPE, next);
   }
 
   /** A Node that somebody else has created lacks the annotation without which no volume is attached to it. */
   private void annotate() {
     var ids = JsonNodeFactory.instance.objectNode();
-    entries().forEach((name, entry) -> ids.set(name, entry.path("nodeID")));
+    entries().forEach((name, entry) -> ids.put(name, entry.nodeID()));
     var text = ids.isEmpty() ? "" : ids.toString();
-    if (!VolumeAnnotations.get(node, NODE_IDS).equals(text)
-        || !VolumeAnnotations.get(node, VolumeAnnotations.MANAGED_ATTACH).equals("true")) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.withObject("/metadata/annotations").put(VolumeAnnotations.MANAGED_ATTACH, "true")
-          .put(NODE_IDS, text.isEmpty() ? null : text);
-      node = client.patch(ResourceTypes.NODES, key, Patch.merge(body));
+    if (!node.annotation(NODE_IDS).equals(text) || !node.annotation(VolumeAnnotations.MANAGED_ATTACH).equals("true")) {
+      var body = Node.empty();
+      var annotations = body.editMetadata().editAnnotations();
+      annotations.put(VolumeAnnotations.MANAGED_ATTACH, "true");
+      if (text.isEmpty()) {
+        annotations.putNull(NODE_IDS);
+      } else {
+        annotations.put(NODE_IDS, text);
+      }
+      node = client.patch(Node.TYPE, key, Patch.merge(body));
     }
   }
 }

@@ -1,12 +1,11 @@
 package dev.keelson.agent.csi;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,8 +64,8 @@ final class NodeReporter implements AutoCloseable {
   }
 
   /** The Node may have been created again, or restored from a backup. */
-  void nodeChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    after.filter(object -> Metadata.name(object).equals(node)).ifPresent(own -> {
+  void nodeChanged(Optional<Node> before, Optional<Node> after) {
+    after.filter(object -> object.name().equals(node)).ifPresent(own -> {
       if (!before.map(DriverRecords::basis).equals(Optional.of(DriverRecords.basis(own)))) {
         due.add(Subject.DRIVERS);
       }

@@ -1,16 +1,14 @@
 package dev.keelson.agent.csi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /** The node's {@code status.volumesInUse}: the volumes that the control plane must not detach. Any thread. */
 public final class VolumesInUse {
@@ -48,22 +46,21 @@ public final class VolumesInUse {
     }
   }
 
-  boolean areListedIn(JsonNode stored) {
-    return stored.path("status").path("volumesInUse").valueStream().map(JsonNode::asText).collect(Collectors.toSet())
-        .equals(names);
+  boolean areListedIn(Node stored) {
+    return Set.copyOf(stored.status().volumesInUse()).equals(names);
   }
 
   synchronized void write() {
     var wanted = new TreeSet<>(names);
     written.retainAll(wanted); // A request that fails may still have had its effect.
-    var body = JsonNodeFactory.instance.objectNode();
-    var status = body.putObject("status");
+    var body = Node.empty();
+    var status = body.editStatus();
     if (wanted.isEmpty()) {
-      status.putNull("volumesInUse");
+      status.setNull(NodeStatus.VOLUMES_IN_USE_FIELD);
     } else {
-      wanted.forEach(status.putArray("volumesInUse")::add);
+      status.setVolumesInUse(wanted);
     }
-    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(body).status());
+    client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(body).status());
     written.addAll(wanted);
   }
 }

@@ -1,12 +1,11 @@
 package dev.keelson.agent.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.volume.KeyedLocks;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +48,7 @@ public final class Devices implements AutoCloseable {
   }
 
   /** Prepares all claims of a pod, also those that no container names. */
-  public void prepare(ObjectNode pod) throws DeviceFailure, InterruptedException {
+  public void prepare(Pod pod) throws DeviceFailure, InterruptedException {
     if (!PodClaims.any(pod)) {
       return;
     }
@@ -57,7 +56,7 @@ public final class Devices implements AutoCloseable {
       var uid = named.getValue().uid();
       locks.lock(uid);
       try {
-        prepare(named.getValue(), Metadata.uid(pod), named.getKey());
+        prepare(named.getValue(), pod.uid(), named.getKey());
       } finally {
         locks.unlock(uid);
       }
@@ -102,7 +101,7 @@ public final class Devices implements AutoCloseable {
   }
 
   /** The CDI devices of a container. If the pod's claims are prepared, this needs neither the API nor a driver. */
-  public List<String> cdiNames(ObjectNode pod, JsonNode container) throws DeviceFailure, InterruptedException {
+  public List<String> cdiNames(Pod pod, Container container) throws DeviceFailure, InterruptedException {
     if (uses(pod, container).keySet().stream().anyMatch(entry -> prepared(pod, entry).isEmpty())) {
       prepare(pod);
     }
@@ -111,7 +110,7 @@ public final class Devices implements AutoCloseable {
   }
 
   /** The prepared claims of a container, each with only the devices that the container gets. Does not block. */
-  public List<PreparedClaim> preparedFor(ObjectNode pod, JsonNode container) {
+  public List<PreparedClaim> preparedFor(Pod pod, Container container) {
     var claims = new ArrayList<PreparedClaim>();
     uses(pod, container).forEach((entry, requests) -> prepared(pod, entry).ifPresent(claim -> claims.add(claim.prepared(
         claim.devices().stream().filter(device -> requests.stream().anyMatch(device::serves)).toList()))));
@@ -119,22 +118,22 @@ public final class Devices implements AutoCloseable {
   }
 
   /** The requests that a container names, by the name of their claim in the pod. */
-  private static Map<String, List<String>> uses(ObjectNode pod, JsonNode container) {
+  private static Map<String, List<String>> uses(Pod pod, Container container) {
     var uses = new LinkedHashMap<String, List<String>>();
-    for (var use : container.path("resources").path("claims")) {
-      uses.computeIfAbsent(use.path("name").asText(), _ -> new ArrayList<>()).add(use.path("request").asText(""));
+    for (var use : container.resources().claims()) {
+      uses.computeIfAbsent(use.name(), _ -> new ArrayList<>()).add(use.request());
     }
-    for (var use : pod.path("status").path("extendedResourceClaimStatus").path("requestMappings")) {
-      if (use.path("containerName").equals(container.path("name"))) {
-        uses.computeIfAbsent(PodClaims.EXTENDED, _ -> new ArrayList<>()).add(use.path("requestName").asText());
+    for (var use : pod.status().extendedResourceClaimStatus().requestMappings()) {
+      if (use.containerName().equals(container.name())) {
+        uses.computeIfAbsent(PodClaims.EXTENDED, _ -> new ArrayList<>()).add(use.requestName());
       }
     }
     return uses;
   }
 
-  private Optional<PreparedClaim> prepared(ObjectNode pod, String entry) {
-    return claimsOf(Metadata.uid(pod)).stream()
-        .filter(claim -> claim.complete() && claim.namesIn(Metadata.uid(pod)).contains(entry)).findFirst();
+  private Optional<PreparedClaim> prepared(Pod pod, String entry) {
+    return claimsOf(pod.uid()).stream()
+        .filter(claim -> claim.complete() && claim.namesIn(pod.uid()).contains(entry)).findFirst();
   }
 
   private List<PreparedClaim> claimsOf(String podUid) {

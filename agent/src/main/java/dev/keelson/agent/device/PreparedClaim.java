@@ -1,7 +1,6 @@
 package dev.keelson.agent.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,13 +51,12 @@ public record PreparedClaim(
     devices = List.copyOf(devices);
   }
 
-  static PreparedClaim of(JsonNode claim) {
-    var allocated = claim.at("/status/allocation/devices/results").valueStream()
-        .map(result -> new Allocated(result.path("driver").asText(), result.path("pool").asText(),
-            result.path("device").asText(), !result.path("adminAccess").asBoolean() && !result.has("shareID")))
+  static PreparedClaim of(ResourceClaim claim) {
+    var allocated = claim.status().allocation().devices().results().stream()
+        .map(result -> new Allocated(result.driver(), result.pool(),
+            result.device(), !result.adminAccess().orElse(false) && !result.hasShareID()))
         .toList();
-    return new PreparedClaim(Metadata.namespace(claim), Metadata.name(claim), Metadata.uid(claim), allocated, Map.of(),
-        false, List.of());
+    return new PreparedClaim(claim.namespace(), claim.name(), claim.uid(), allocated, Map.of(), false, List.of());
   }
 
   List<String> drivers() {

@@ -3,12 +3,11 @@ package dev.keelson.agent.device;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
@@ -77,12 +76,11 @@ final class SliceCleanup implements AutoCloseable {
   private boolean delete(String wanted) {
     try {
       var here = Selection.ofFields("spec.nodeName=" + node);
-      for (var slice : client.list(ResourceTypes.RESOURCE_SLICES, here).items()) {
-        var driver = slice.path("spec").path("driver").asText();
+      for (var slice : client.list(ResourceSlice.TYPE, here)) {
+        var driver = slice.spec().driver();
         if ((wanted.equals(ALL) ? !isInGrace(driver) : wanted.equals(driver)) && !isRegistered.test(driver)) {
-          LOG.info("Deleting ResourceSlice {}, because its driver {} is not registered", Metadata.name(slice), driver);
-          client.deleteIfThere(
-              ResourceTypes.RESOURCE_SLICES, ObjectKey.of(slice), Deletion.usual().ifUid(Metadata.uid(slice)));
+          LOG.info("Deleting ResourceSlice {}, because its driver {} is not registered", slice.name(), driver);
+          client.deleteIfThere(ResourceSlice.TYPE, ObjectKey.of(slice), Deletion.usual().ifUid(slice.uid()));
         }
       }
       return true;

@@ -2,9 +2,9 @@ package dev.keelson.agent.eviction;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.base.GoDuration;
+import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,17 +39,14 @@ public record EvictionPolicy(List<Threshold> hard, List<Threshold> soft, Map<Res
   }
 
   /** Adds the fields of kubelet's configuration. */
-  public void describe(ObjectNode configuration) {
-    hard.forEach(each -> put(configuration, "evictionHard", each.resource(), each.minimum().text()));
-    soft.forEach(each -> put(configuration, "evictionSoft", each.resource(), each.minimum().text()));
-    softGrace.forEach(
-        (resource, grace) -> put(configuration, "evictionSoftGracePeriod", resource, GoDuration.format(grace)));
-    reclaim.forEach((resource, amount) -> put(configuration, "evictionMinimumReclaim", resource, amount.text()));
-    configuration.put("evictionMaxPodGracePeriod", podGraceMaxSeconds)
-        .put("evictionPressureTransitionPeriod", GoDuration.format(transition));
-  }
-
-  private static void put(ObjectNode configuration, String field, Resource resource, String value) {
-    configuration.withObjectProperty(field).put(Threshold.signal(resource), value);
+  public void describe(KubeletConfiguration config) {
+    hard.forEach(each -> config.editEvictionHard().put(Threshold.signal(each.resource()), each.minimum().text()));
+    soft.forEach(each -> config.editEvictionSoft().put(Threshold.signal(each.resource()), each.minimum().text()));
+    softGrace.forEach((resource, grace) ->
+        config.editEvictionSoftGracePeriod().put(Threshold.signal(resource), GoDuration.format(grace)));
+    reclaim.forEach(
+        (resource, amount) -> config.editEvictionMinimumReclaim().put(Threshold.signal(resource), amount.text()));
+    config.setEvictionMaxPodGracePeriod(podGraceMaxSeconds)
+        .setEvictionPressureTransitionPeriod(GoDuration.format(transition));
   }
 }

@@ -2,7 +2,6 @@ package dev.keelson.agent.eviction;
 
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
@@ -16,16 +15,16 @@ final class EvictionText {
     var text = new StringBuilder("The node was low on resource: ").append(name).append(". Threshold quantity: ")
         .append(threshold.least(resourceCapacity.capacity()).text()).append(", available: ")
         .append(amount(threshold.resource(), resourceCapacity.available())).append(". ");
-    PodAmounts.requestsOf(victim.pod().path("spec")).find(name)
+    PodAmounts.requestsOf(victim.pod().spec()).find(name)
         .filter(requested -> victim.consumption().total() > requested.value())
-        .ifPresent(requested -> text.append("Pod ").append(Metadata.name(victim.pod())).append(" was using ")
+        .ifPresent(requested -> text.append("Pod ").append(victim.pod().name()).append(" was using ")
             .append(amount(threshold.resource(), victim.consumption().total())).append(", request is ")
             .append(requested.text()).append(", has larger consumption of ").append(name).append(". "));
-    for (var container : victim.pod().path("spec").path("containers")) {
-      var used = victim.consumption().byContainer().get(container.path("name").asText());
+    for (var container : victim.pod().spec().containers()) {
+      var used = victim.consumption().byContainer().get(container.name());
       var requested = PodAmounts.requestsOf(container).get(name);
       if (used != null && used > requested.value()) {
-        text.append("Container ").append(container.path("name").asText()).append(" was using ")
+        text.append("Container ").append(container.name()).append(" was using ")
             .append(amount(threshold.resource(), used)).append(", request is ").append(requested.text())
             .append(", has larger consumption of ").append(name).append(". ");
       }

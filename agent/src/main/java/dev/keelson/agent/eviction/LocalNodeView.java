@@ -1,7 +1,5 @@
 package dev.keelson.agent.eviction;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
@@ -12,7 +10,8 @@ import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
 import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.PodDiskUsage;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * @param running the node's pods that have not terminated, with their status
  */
 public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector housekeeper,
-    Supplier<Collection<ObjectNode>> running) implements NodeView {
+    Supplier<Collection<Pod>> running) implements NodeView {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
 
   /** The memory limit of all pods' cgroup can leave less available than the machine does. */
@@ -51,7 +50,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
   }
 
   @Override
-  public Collection<ObjectNode> pods() {
+  public Collection<Pod> pods() {
     return running.get();
   }
 
@@ -71,28 +70,28 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
       try {
         victims.add(new Victim(pod, used(pod, amount)));
       } catch (IOException | RuntimeException failed) {
-        LOG.atWarn().addKeyValue("pod", Metadata.uid(pod))
+        LOG.atWarn().addKeyValue("pod", pod.uid())
             .log("Failed to read the pod's usage, so it is not considered for eviction: {}", failed.toString());
       }
     }
     return victims;
   }
 
-  private Consumption used(ObjectNode pod, ToLongFunction<Usage> amount) throws IOException {
+  private Consumption used(Pod pod, ToLongFunction<Usage> amount) throws IOException {
     var usages = cgroups.containerUsages(pod);
     var byContainer = new HashMap<String, Long>();
-    for (var container : pod.path("status").path("containerStatuses")) {
+    for (var container : pod.status().containerStatuses()) {
       var usage = usages.get(id(container));
       if (usage != null) {
-        byContainer.put(container.path("name").asText(), amount.applyAsLong(usage));
+        byContainer.put(container.name(), amount.applyAsLong(usage));
       }
     }
     return new Consumption(cgroups.usage(pod).map(amount::applyAsLong).orElse(0L), byContainer);
   }
 
   /** Without the runtime's name: {@code containerd://0a1b…}. */
-  private static String id(JsonNode status) {
-    var id = status.path("containerID").asText();
+  private static String id(ContainerStatus status) {
+    var id = status.containerID();
     return id.substring(id.lastIndexOf('/') + 1);
   }
 
@@ -115,12 +114,12 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
   }
 
   @Override
-  public List<PodDiskUsage> written(List<ObjectNode> pods) {
+  public List<PodDiskUsage> written(List<Pod> pods) {
     return disk.verified(pods, cgroups, new NativeLinux());
   }
 
   @Override
-  public Optional<String> volumeExcess(ObjectNode pod) throws IOException {
+  public Optional<String> volumeExcess(Pod pod) throws IOException {
     return disk.excess(pod);
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.agent.eviction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.stats.PodDiskUsage;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +15,7 @@ interface NodeView {
   Map<Resource, Capacity> capacities() throws IOException;
 
   /** The pods that have not terminated. */
-  Collection<ObjectNode> pods();
+  Collection<Pod> pods();
 
   /** The usage of each pod. Expensive: called only when a pod must be evicted. */
   List<Victim> victims(Resource resource);
@@ -24,8 +24,8 @@ interface NodeView {
   void reclaimDisk();
 
   /** The disk usage of each pod, in the same order. */
-  List<PodDiskUsage> written(List<ObjectNode> pods);
+  List<PodDiskUsage> written(List<Pod> pods);
 
   /** The eviction message if a volume of the pod exceeds its size limit. */
-  Optional<String> volumeExcess(ObjectNode pod) throws IOException;
+  Optional<String> volumeExcess(Pod pod) throws IOException;
 }

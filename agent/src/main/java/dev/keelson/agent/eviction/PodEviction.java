@@ -1,12 +1,11 @@
 package dev.keelson.agent.eviction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.stats.PodDiskUsage;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,7 +79,7 @@ final class PodEviction {
   List<Eviction> look(Instant now) throws IOException {
     var crossed = pressureTracker.note(nodeView.capacities(), now);
     var pods = nodeView.pods();
-    leaving.keySet().retainAll(pods.stream().map(Metadata::uid).collect(Collectors.toSet()));
+    leaving.keySet().retainAll(pods.stream().map(Pod::uid).collect(Collectors.toSet()));
     leaving.values().removeIf(pod -> !now.isBefore(pod.until()));
     // A hard threshold cannot wait for a pod that uses its grace period.
     var due = crossed.stream()
@@ -110,9 +109,9 @@ final class PodEviction {
     return threshold.resource() != Resource.MEMORY && threshold.resource() != Resource.PROCESSES;
   }
 
-  private List<Eviction> excess(Collection<ObjectNode> pods) {
+  private List<Eviction> excess(Collection<Pod> pods) {
     var limited = pods.stream()
-        .filter(pod -> !leaving.containsKey(Metadata.uid(pod)))
+        .filter(pod -> !leaving.containsKey(pod.uid()))
         .filter(pod -> StorageLimits.concern(pod) && !PodPriority.isCritical(pod)).toList();
     var written = limited.isEmpty() ? List.<PodDiskUsage>of() : nodeView.written(limited);
     var evictions = new ArrayList<Eviction>();
@@ -122,12 +121,12 @@ final class PodEviction {
         var own = StorageLimits.excess(pod, written.get(i));
         var message = own.isPresent() ? own : nodeView.volumeExcess(pod);
         if (message.isPresent()) {
-          evictions.add(new Eviction(Metadata.uid(pod), message.get()));
+          evictions.add(new Eviction(pod.uid(), message.get()));
           evicted.of(own.isEmpty() ? VOLUME_LIMIT
               : StorageLimits.exceedsTotal(pod, written.get(i)) ? POD_LIMIT : CONTAINER_LIMIT).increment();
         }
       } catch (IOException | RuntimeException failed) {
-        LOG.atWarn().addKeyValue("pod", Metadata.uid(pod)).log("Failed to check the pod's storage limits: {}",
+        LOG.atWarn().addKeyValue("pod", pod.uid()).log("Failed to check the pod's storage limits: {}",
             failed.toString());
       }
     }
@@ -146,12 +145,12 @@ final class PodEviction {
     }
     var first = Victim.first(nodeView.victims(resource), resource);
     first.ifPresent(_ -> evicted.of(Threshold.signal(resource)).increment());
-    return first.map(victim -> new Eviction(Metadata.uid(victim.pod()),
+    return first.map(victim -> new Eviction(victim.pod().uid(),
         EvictionText.shortage(threshold, resourceCapacity, victim), grace(victim.pod(), threshold)));
   }
 
-  private Duration grace(ObjectNode pod, Threshold threshold) {
-    long own = pod.path("spec").path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS);
+  private Duration grace(Pod pod, Threshold threshold) {
+    long own = pod.spec().terminationGracePeriodSeconds().orElse(DEFAULT_GRACE_SECONDS);
     return Duration.ofSeconds(Math.clamp(own, 0, policy.podGraceMax(threshold).toSeconds()));
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.agent.eviction;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.stats.PodDiskUsage;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +18,12 @@ final class StorageLimits {
   private StorageLimits() {}
 
   /** Whether files must be counted at all. */
-  static boolean concern(JsonNode pod) {
-    if (PodAmounts.limits(pod.path("spec")).isPositive(STORAGE)) {
+  static boolean concern(Pod pod) {
+    if (PodAmounts.limits(pod.spec()).isPositive(STORAGE)) {
       return true;
     }
-    for (var volume : pod.path("spec").path("volumes")) {
-      if (limit(volume).isPresent()) {
+    for (var volume : pod.spec().volumes()) {
+      if (volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).amount().signum() > 0) {
         return true;
       }
     }
@@ -31,8 +31,8 @@ final class StorageLimits {
   }
 
   /** Kubelet's eviction message; empty if the pod is within its limits. */
-  static Optional<String> excess(JsonNode pod, PodDiskUsage diskUsage) {
-    var limit = PodAmounts.limits(pod.path("spec")).get(STORAGE);
+  static Optional<String> excess(Pod pod, PodDiskUsage diskUsage) {
+    var limit = PodAmounts.limits(pod.spec()).get(STORAGE);
     if (exceedsTotal(pod, diskUsage)) {
       return Optional.of(
           "Pod ephemeral local storage usage exceeds the total limit of containers " + limit.text() + ". ");
@@ -41,14 +41,14 @@ final class StorageLimits {
   }
 
   /** Whether the pod as a whole is over its limit. */
-  static boolean exceedsTotal(JsonNode pod, PodDiskUsage diskUsage) {
-    long limit = PodAmounts.limits(pod.path("spec")).get(STORAGE).value();
+  static boolean exceedsTotal(Pod pod, PodDiskUsage diskUsage) {
+    long limit = PodAmounts.limits(pod.spec()).get(STORAGE).value();
     return limit > 0 && diskUsage.total().bytes() > limit;
   }
 
-  private static Optional<String> container(JsonNode pod, Map<String, Footprint> containers) {
-    for (var container : pod.path("spec").path("containers")) {
-      var name = container.path("name").asText();
+  private static Optional<String> container(Pod pod, Map<String, Footprint> containers) {
+    for (var container : pod.spec().containers()) {
+      var name = container.name();
       var limit = PodAmounts.limitsOf(container).get(STORAGE);
       if (limit.value() > 0 && containers.getOrDefault(name, Footprint.NONE).bytes() > limit.value()) {
         return Optional.of(
@@ -56,11 +56,5 @@ final class StorageLimits {
       }
     }
     return Optional.empty();
-  }
-
-  private static Optional<Quantity> limit(JsonNode volume) {
-    var text = volume.path("emptyDir").path("sizeLimit").asText("");
-    return Optional.of(text).filter(given -> !given.isEmpty()).map(Quantity::parse)
-        .filter(limit -> limit.amount().signum() > 0);
   }
 }

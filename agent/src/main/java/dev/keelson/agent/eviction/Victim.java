@@ -1,16 +1,15 @@
 package dev.keelson.agent.eviction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** A candidate for eviction, with the criteria for choosing. */
-record Victim(ObjectNode pod, Consumption consumption) {
+record Victim(Pod pod, Consumption consumption) {
   /**
    * Chooses the pod to evict: first those that exceed their requests, then by priority, then by how much they exceed
    * them.
@@ -20,7 +19,7 @@ record Victim(ObjectNode pod, Consumption consumption) {
         Comparator.comparing((Victim victim) -> victim.excess(resource) <= 0)
             .thenComparingInt(victim -> PodPriority.priority(victim.pod()))
             .thenComparing(Comparator.comparingLong((Victim victim) -> victim.excess(resource)).reversed())
-            .thenComparing(victim -> Metadata.uid(victim.pod())));
+            .thenComparing(victim -> victim.pod().uid()));
   }
 
   private long excess(Resource resource) {
@@ -28,7 +27,7 @@ record Victim(ObjectNode pod, Consumption consumption) {
   }
 
   private long requested(Resource resource) {
-    return PodAmounts.requests(pod.path("spec")).get(name(resource)).value();
+    return PodAmounts.requests(pod.spec()).get(name(resource)).value();
   }
 
   /** The resource's name in pod specs and messages. */

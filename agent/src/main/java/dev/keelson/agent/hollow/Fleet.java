@@ -1,11 +1,11 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.lifecycle.PodLifecycle;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,14 +26,14 @@ final class Fleet {
   }
 
   /** Called by an informer. */
-  void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  void podChanged(Optional<Pod> before, Optional<Pod> after) {
     pods.podChanged(before, after);
   }
 
   /** Called by an informer: a node may have got its pod network. */
-  void nodeChanged(Optional<ObjectNode> after) {
-    after.ifPresent(node -> Optional.ofNullable(nodes.get(Metadata.name(node)))
-        .ifPresent(ours -> ours.network(node.path("spec").path("podCIDR").asText(""))));
+  void nodeChanged(Optional<Node> after) {
+    after.ifPresent(node -> Optional.ofNullable(nodes.get(node.name()))
+        .ifPresent(ours -> ours.network(node.spec().podCIDR())));
   }
 
   /** The informer has delivered all pods. */

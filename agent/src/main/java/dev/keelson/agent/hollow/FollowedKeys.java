@@ -1,16 +1,14 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.view.MapView;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -22,12 +20,15 @@ import java.util.stream.Stream;
  * dropped immediately, because they may be large and are not needed.
  */
 final class FollowedKeys implements StoredKeys, AutoCloseable {
-  private final Informer configMaps;
-  private final Informer secrets;
+  private final TypedInformer<ConfigMap> configMaps;
+  private final TypedInformer<Secret> secrets;
 
   private FollowedKeys(ApiClient client, RandomGenerator random) {
-    configMaps = follow(client, ResourceTypes.CONFIG_MAPS, random);
-    secrets = follow(client, ResourceTypes.SECRETS, random);
+    configMaps = TypedInformer.start(client, ConfigMap.TYPE, Selection.ALL, random, configMap -> {
+      dropValues(configMap.data());
+      dropValues(configMap.binaryData());
+    });
+    secrets = TypedInformer.start(client, Secret.TYPE, Selection.ALL, random, secret -> dropValues(secret.data()));
   }
 
   /** Returns when all that there are is known. */
@@ -38,23 +39,18 @@ final class FollowedKeys implements StoredKeys, AutoCloseable {
     return keys;
   }
 
-  private static Informer follow(ApiClient client, ResourceType type, RandomGenerator random) {
-    return Informer.start(client, type, Selection.ALL, random, FollowedKeys::empty);
-  }
-
-  private static void empty(ObjectNode object) {
-    for (var field : List.of("data", "binaryData")) {
-      if (object.path(field) instanceof ObjectNode values) {
-        values.properties().forEach(entry -> entry.setValue(NullNode.getInstance()));
-      }
-    }
+  private static void dropValues(MapView<?> data) {
+    List.copyOf(data.keySet()).forEach(data::putNull);
   }
 
   @Override
   public Optional<Set<String>> of(Source source, ObjectKey key) {
-    var informer = source == Source.SECRET ? secrets : configMaps;
-    return informer.indexer().get(key).map(object -> Stream.of("data", "binaryData")
-        .flatMap(field -> object.path(field).propertyStream()).map(Map.Entry::getKey).collect(Collectors.toSet()));
+    return switch (source) {
+      case SECRET -> secrets.lister().get(key).map(secret -> secret.data().keySet());
+      case CONFIG_MAP -> configMaps.lister().get(key).map(configMap -> Stream
+          .concat(configMap.data().keySet().stream(), configMap.binaryData().keySet().stream())
+          .collect(Collectors.toSet()));
+    };
   }
 
   @Override

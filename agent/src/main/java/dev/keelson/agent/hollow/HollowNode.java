@@ -1,11 +1,11 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.ResizeChecks;
 import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class HollowNode {
   private final Set<HollowPod> pods = new HashSet<>();
 
   /** As much of the Node object as admission reads. */
-  private final ObjectNode object = JsonNodeFactory.instance.objectNode();
+  private final Node object = Node.empty();
 
   private String network;
   private AddressPool addresses;
@@ -32,7 +32,7 @@ final class HollowNode {
   HollowNode(NodeInfo info, String ownNetwork, EventRecorder events) {
     this.info = info;
     this.events = events;
-    info.capacity().forEach(object.withObject("/status/allocatable")::put);
+    object.editStatus().editAllocatable().texts().putAll(info.capacity());
     this.network = ownNetwork;
     this.addresses = AddressPool.of(ownNetwork).orElseThrow();
   }
@@ -67,7 +67,7 @@ final class HollowNode {
     pods.remove(pod);
   }
 
-  Optional<PendingResize> admitResize(HollowPod pod, ObjectNode resized) {
+  Optional<PendingResize> admitResize(HollowPod pod, Pod resized) {
     var others = pods.stream().filter(other -> !other.equals(pod) && !other.run().hasEnded()).map(HollowPod::pod);
     return ResizeChecks.refusal(object, others.toList(), pod.pod(), resized);
   }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.lifecycle.TrackedPod;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -25,7 +25,7 @@ final class HollowPod extends TrackedPod {
   /** The API has the pod no more. */
   boolean isGone;
 
-  HollowPod(HollowNode node, ObjectNode pod, PodRun run) {
+  HollowPod(HollowNode node, Pod pod, PodRun run) {
     super(pod, run);
     this.node = node;
     this.ready = desired("ready");
@@ -33,6 +33,6 @@ final class HollowPod extends TrackedPod {
 
   /** The value of the pod's annotation {@code hollow.keelson.dev/NAME}; empty if it is absent. */
   String desired(String name) {
-    return pod().path("metadata").path("annotations").path("hollow.keelson.dev/" + name).asText("");
+    return pod().annotation("hollow.keelson.dev/" + name);
   }
 }

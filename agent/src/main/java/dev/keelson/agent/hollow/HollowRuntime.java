@@ -1,12 +1,11 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
-import dev.keelson.agent.pod.ContainerState;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.RunState;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.Termination;
 import dev.keelson.agent.pod.lifecycle.PodRuntime;
@@ -17,6 +16,8 @@ import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PullPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +60,8 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   }
 
   @Override
-  public Optional<HollowPod> track(ObjectNode pod, PodRun run) {
-    var tracked = Optional.ofNullable(nodes.get(pod.path("spec").path("nodeName").asText()))
+  public Optional<HollowPod> track(Pod pod, PodRun run) {
+    var tracked = Optional.ofNullable(nodes.get(pod.spec().nodeName()))
         .map(node -> new HollowPod(node, pod, run));
     tracked.ifPresent(added -> added.node.add(added));
     return tracked;
@@ -79,7 +80,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       pod.node.markAddress(pod.address);
     }
     for (var container : pod.run().containers()) {
-      if (container.state() instanceof ContainerState.Live live) {
+      if (container.state() instanceof RunState.Live live) {
         pod.node.keepImage(container.spec().image());
         run(pod, container.spec(), pod.attempts.merge(container.name(), 1, Integer::sum),
             Duration.between(live.startedAt(), timers.now()));
@@ -91,14 +92,14 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   public void changed(HollowPod pod) {
     var ready = pod.desired("ready");
     if (!ready.equals(pod.ready) && !ready.isEmpty()) {
-      pod.run().containers().stream().filter(container -> container.spec().json().has("readinessProbe"))
+      pod.run().containers().stream().filter(container -> container.spec().definition().hasReadinessProbe())
           .forEach(container -> answer(pod, Duration.ZERO, new Signal.Probed(container.name(), ready.equals("true"))));
     }
     pod.ready = ready;
   }
 
   @Override
-  public Optional<PendingResize> admitResize(HollowPod pod, ObjectNode resized) {
+  public Optional<PendingResize> admitResize(HollowPod pod, Pod resized) {
     return pod.node.admitResize(pod, resized);
   }
 
@@ -181,9 +182,9 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     var objection = ImageName.objection(image);
     if (objection.isPresent()) {
       refuse(pod, name, "InvalidImageName", objection.get());
-    } else if (present && !container.pullPolicy().equals("Always")) {
+    } else if (present && container.pullPolicy() != PullPolicy.ALWAYS) {
       answer(pod, Duration.ZERO, new Signal.ImagePulled(name, Optional.empty()));
-    } else if (container.pullPolicy().equals("Never")) {
+    } else if (container.pullPolicy() == PullPolicy.NEVER) {
       refuse(pod, name, "ErrImageNeverPull",
           "Container image \"" + image + "\" is not present with pull policy of Never");
     } else {
@@ -218,7 +219,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
           new Signal.StartFailed(name, "CreateContainerError", "simulated failure"));
       return;
     }
-    var missing = new References(pod.pod(), stored).missingInVariables(container.json());
+    var missing = new References(pod.pod(), stored).missingInVariables(container.definition());
     if (missing.isPresent()) {
       answer(pod, Duration.ZERO, new Signal.StartFailed(name, "CreateContainerConfigError", missing.get()));
       return;
@@ -241,14 +242,14 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       during(pod, name, number, left.isNegative() ? Duration.ZERO : left,
           new Signal.Exited(name, End.of(script.exitCode())));
     });
-    if (container.json().has("startupProbe")) {
-      simulatedRun.untilPassed(pod, container.json().path("startupProbe")).ifPresent(
+    if (container.definition().hasStartupProbe()) {
+      simulatedRun.untilPassed(pod, container.definition().startupProbe()).ifPresent(
           time -> during(pod, name, number, time, new Signal.StartupProbePassed(name)));
     }
-    if (container.json().has("readinessProbe") && !pod.ready.isEmpty()) {
+    if (container.definition().hasReadinessProbe() && !pod.ready.isEmpty()) {
       during(pod, name, number, Duration.ZERO, new Signal.Probed(name, pod.ready.equals("true")));
-    } else if (container.json().has("readinessProbe")) {
-      simulatedRun.untilPassed(pod, container.json().path("readinessProbe")).ifPresent(
+    } else if (container.definition().hasReadinessProbe()) {
+      simulatedRun.untilPassed(pod, container.definition().readinessProbe()).ifPresent(
           time -> during(pod, name, number, time, new Signal.Probed(name, true)));
     }
   }

@@ -1,20 +1,22 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,40 +35,39 @@ public final class HollowVolumes implements AutoCloseable {
   private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
 
   private final ApiClient client;
-  private final Informer claims;
-  private final Informer volumes;
+  private final TypedInformer<PersistentVolumeClaim> claims;
+  private final TypedInformer<PersistentVolume> volumes;
   private final WorkQueue<ObjectKey> due;
   private final Thread worker;
 
   private HollowVolumes(ApiClient client, InstantSource clock, RandomGenerator random) {
     this.client = client;
     due = new WorkQueue<>(clock, Backoff.USUAL);
-    claims = Informer.start(client, ResourceTypes.PERSISTENT_VOLUME_CLAIMS, Selection.ALL, random);
-    volumes = Informer.start(client, ResourceTypes.PERSISTENT_VOLUMES, Selection.ALL, random);
-    for (var informer : List.of(claims, volumes)) {
-      informer.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
-    }
+    claims = TypedInformer.start(client, PersistentVolumeClaim.TYPE, Selection.ALL, random);
+    volumes = TypedInformer.start(client, PersistentVolume.TYPE, Selection.ALL, random);
+    claims.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
+    volumes.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
     worker = Thread.ofVirtual().name("hollow-volumes").start(this::work);
   }
 
   /** Creates the driver and the storage class unless they exist, and starts. */
   public static HollowVolumes start(ApiClient client, InstantSource clock, RandomGenerator random) {
     // Nobody would process the VolumeAttachments of these volumes.
-    var driver = JsonNodeFactory.instance.objectNode();
-    driver.putObject("metadata").put("name", PROVISIONER);
-    driver.putObject("spec").put("attachRequired", false);
-    client.createIfAbsent(ResourceTypes.CSI_DRIVERS, "", driver);
-    var classes = client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items();
-    if (classes.stream().noneMatch(each -> Metadata.name(each).equals(CLASS))) {
-      boolean first = classes.stream().noneMatch(each -> annotation(each, DEFAULT).equals("true"));
-      client.createIfAbsent(ResourceTypes.STORAGE_CLASSES, "", storageClass(first));
+    var driver = CSIDriver.empty();
+    driver.editMetadata().setName(PROVISIONER);
+    driver.editSpec().setAttachRequired(false);
+    client.createIfAbsent(CSIDriver.TYPE, "", driver);
+    var classes = client.list(StorageClass.TYPE, Selection.ALL);
+    if (classes.stream().noneMatch(each -> each.name().equals(CLASS))) {
+      boolean first = classes.stream().noneMatch(each -> each.annotation(DEFAULT).equals("true"));
+      client.createIfAbsent(StorageClass.TYPE, "", storageClass(first));
     }
     return new HollowVolumes(client, clock, random);
   }
 
-  private static ObjectNode storageClass(boolean first) {
-    var object = JsonNodeFactory.instance.objectNode().put("provisioner", PROVISIONER);
-    object.putObject("metadata").put("name", CLASS).putObject("annotations").put(DEFAULT, Boolean.toString(first));
+  private static StorageClass storageClass(boolean first) {
+    var object = StorageClass.empty().setProvisioner(PROVISIONER);
+    object.editMetadata().setName(CLASS).editAnnotations().put(DEFAULT, Boolean.toString(first));
     return object;
   }
 
@@ -83,9 +84,9 @@ public final class HollowVolumes implements AutoCloseable {
   private void look(ObjectKey key) {
     try {
       if (key.namespace().isEmpty()) {
-        volumes.indexer().get(key).filter(HollowVolumes::isLeft).ifPresent(this::delete);
+        volumes.lister().get(key).filter(HollowVolumes::isLeft).ifPresent(this::delete);
       } else {
-        claims.indexer().get(key).filter(HollowVolumes::asks).ifPresent(this::make);
+        claims.lister().get(key).filter(HollowVolumes::asks).ifPresent(this::make);
       }
       due.forget(key);
     } catch (Refusal | Unreachable failed) {
@@ -97,50 +98,42 @@ public final class HollowVolumes implements AutoCloseable {
     }
   }
 
-  private static boolean asks(ObjectNode claim) {
-    return annotation(claim, "volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
-        && claim.path("spec").path("volumeName").asText("").isEmpty()
-        && !Metadata.isDeleting(claim);
+  private static boolean asks(PersistentVolumeClaim claim) {
+    return claim.annotation("volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
+        && claim.spec().volumeName().isEmpty() && !claim.isDeleting();
   }
 
-  private void make(ObjectNode claim) {
-    var kind = client.get(ResourceTypes.STORAGE_CLASSES,
-        ObjectKey.of(claim.path("spec").path("storageClassName").asText("")));
-    client.createIfAbsent(ResourceTypes.PERSISTENT_VOLUMES, "", volume(claim, kind));
+  private void make(PersistentVolumeClaim claim) {
+    var kind = client.get(StorageClass.TYPE, ObjectKey.of(claim.spec().storageClassName().orElse("")));
+    client.createIfAbsent(PersistentVolume.TYPE, "", volume(claim, kind));
   }
 
-  private static ObjectNode volume(ObjectNode claim, ObjectNode kind) {
+  private static PersistentVolume volume(PersistentVolumeClaim claim, StorageClass kind) {
     // Named after the claim's uid, so that retries create only one volume.
-    var uid = Metadata.uid(claim);
-    var volume = JsonNodeFactory.instance.objectNode();
-    volume.putObject("metadata").put("name", "pvc-" + uid)
-        .putObject("annotations").put("pv.kubernetes.io/provisioned-by", PROVISIONER);
-    var desired = claim.path("spec");
-    var spec = volume.putObject("spec").put("storageClassName", Metadata.name(kind))
-        .put("persistentVolumeReclaimPolicy", kind.path("reclaimPolicy").asText("Delete"))
-        .put("volumeMode", desired.path("volumeMode").asText("Filesystem"));
-    spec.set("accessModes", desired.path("accessModes").deepCopy());
-    spec.putObject("capacity").set("storage", desired.path("resources").path("requests").path("storage"));
-    spec.putObject("csi").put("driver", PROVISIONER).put("volumeHandle", uid);
-    spec.putObject("claimRef").put("kind", "PersistentVolumeClaim").put("apiVersion", "v1")
-        .put("namespace", Metadata.namespace(claim)).put("name", Metadata.name(claim)).put("uid", uid);
+    var uid = claim.uid();
+    var volume = PersistentVolume.empty();
+    volume.editMetadata().setName("pvc-" + uid).editAnnotations().put("pv.kubernetes.io/provisioned-by", PROVISIONER);
+    var desired = claim.spec();
+    var spec = volume.editSpec().setStorageClassName(kind.name())
+        .setPersistentVolumeReclaimPolicy(kind.reclaimPolicy().orElse(PersistentVolumeReclaimPolicy.DELETE))
+        .setVolumeMode(desired.volumeMode().orElse(PersistentVolumeMode.FILESYSTEM))
+        .setAccessModes(desired.accessModes());
+    spec.editCapacity().texts().put("storage", desired.resources().requests().texts().getOrZero("storage"));
+    spec.editCsi().setDriver(PROVISIONER).setVolumeHandle(uid);
+    spec.editClaimRef().setKind("PersistentVolumeClaim").setApiVersion("v1")
+        .setNamespace(claim.namespace()).setName(claim.name()).setUid(uid);
     return volume;
   }
 
-  private static boolean isLeft(ObjectNode volume) {
-    return annotation(volume, "pv.kubernetes.io/provisioned-by").equals(PROVISIONER)
-        && volume.path("status").path("phase").asText("").equals("Released")
-        && volume.path("spec").path("persistentVolumeReclaimPolicy").asText("").equals("Delete")
-        && !Metadata.isDeleting(volume);
+  private static boolean isLeft(PersistentVolume volume) {
+    return volume.annotation("pv.kubernetes.io/provisioned-by").equals(PROVISIONER)
+        && volume.status().phase() == PersistentVolumePhase.RELEASED
+        && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE
+        && !volume.isDeleting();
   }
 
-  private void delete(ObjectNode volume) {
-    client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume),
-        Deletion.usual().ifUid(Metadata.uid(volume)));
-  }
-
-  private static String annotation(ObjectNode object, String name) {
-    return object.path("metadata").path("annotations").path(name).asText("");
+  private void delete(PersistentVolume volume) {
+    client.deleteIfThere(PersistentVolume.TYPE, ObjectKey.of(volume), Deletion.usual().ifUid(volume.uid()));
   }
 
   @Override

@@ -1,55 +1,63 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.KeyToPath;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds references to ConfigMaps and Secrets in a pod, and reports missing ones with kubelet's messages. */
-record References(ObjectNode pod, StoredKeys stored) {
+record References(Pod pod, StoredKeys stored) {
   /** Why a volume cannot be filled; empty when all can. */
   Optional<String> missingInVolumes() {
-    for (var volume : pod.path("spec").path("volumes")) {
-      var sources = Stream.concat(Stream.of(volume), volume.path("projected").path("sources").valueStream());
-      var missing = sources.flatMap(source -> missingIn(source).stream()).findFirst();
+    for (var volume : pod.spec().volumes()) {
+      var missing = missingIn(volume).or(
+          () -> volume.projected().sources().stream().flatMap(source -> missingIn(source).stream()).findFirst());
       if (missing.isPresent()) {
-        return Optional.of("MountVolume.SetUp failed for volume \"" + volume.path("name").asText() + "\" : "
+        return Optional.of("MountVolume.SetUp failed for volume \"" + volume.name() + "\" : "
             + missing.get());
       }
     }
     return Optional.empty();
   }
 
-  private Optional<String> missingIn(JsonNode volume) {
-    for (var source : Source.values()) {
-      var reference = volume.path(source.field());
-      if (reference.isObject() && !isOptional(reference)) {
-        var name = reference.path("secretName").asText(reference.path("name").asText());
-        var keys = stored.of(source, key(name));
-        if (keys.isEmpty()) {
-          return Optional.of(notFound(source, name));
-        }
-        for (var item : reference.path("items")) {
-          if (!keys.get().contains(item.path("key").asText())) {
-            return Optional.of("references non-existent " + (source == Source.SECRET ? "secret" : "config") + " key: "
-                + item.path("key").asText());
-          }
-        }
-      }
+  private Optional<String> missingIn(Volume volume) {
+    return volume.configMap().toOptional()
+        .flatMap(from -> missingItem(Source.CONFIG_MAP, from.name(), from.items(), from.optional()))
+        .or(() -> volume.secret().toOptional()
+            .flatMap(from -> missingItem(Source.SECRET, from.secretName(), from.items(), from.optional())));
+  }
+
+  private Optional<String> missingIn(VolumeProjection projection) {
+    return projection.configMap().toOptional()
+        .flatMap(from -> missingItem(Source.CONFIG_MAP, from.name(), from.items(), from.optional()))
+        .or(() -> projection.secret().toOptional()
+            .flatMap(from -> missingItem(Source.SECRET, from.name(), from.items(), from.optional())));
+  }
+
+  private Optional<String> missingItem(Source source, String name, List<KeyToPath> items, Optional<Boolean> optional) {
+    if (optional.orElse(false)) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    var keys = stored.of(source, key(name));
+    if (keys.isEmpty()) {
+      return Optional.of(notFound(source, name));
+    }
+    return items.stream().map(KeyToPath::key).filter(key -> !keys.get().contains(key)).findFirst()
+        .map(key -> "references non-existent " + (source == Source.SECRET ? "secret" : "config") + " key: " + key);
   }
 
   /** Why the variables of a container cannot be made; empty when they can. */
-  Optional<String> missingInVariables(JsonNode container) {
+  Optional<String> missingInVariables(Container container) {
     for (var source : Source.values()) {
-      var whole = container.path("envFrom").valueStream().map(item -> item.path(source.field() + "Ref"));
-      var single = container.path("env").valueStream()
-          .map(item -> item.path("valueFrom").path(source.field() + "KeyRef"));
+      var whole = container.envFrom().stream().flatMap(item -> source.in(item).stream());
+      var single = container.env().stream().flatMap(item -> source.in(item.valueFrom()).stream());
       var missing = Stream.concat(whole, single).flatMap(reference -> missing(source, reference).stream()).findFirst();
       if (missing.isPresent()) {
         return missing;
@@ -58,30 +66,25 @@ record References(ObjectNode pod, StoredKeys stored) {
     return Optional.empty();
   }
 
-  private Optional<String> missing(Source source, JsonNode reference) {
-    if (!reference.isObject() || isOptional(reference)) {
+  private Optional<String> missing(Source source, Source.Selector reference) {
+    if (reference.optional()) {
       return Optional.empty();
     }
-    var name = reference.path("name").asText();
+    var name = reference.name();
     var keys = stored.of(source, key(name));
     if (keys.isEmpty()) {
       return Optional.of(notFound(source, name));
     }
-    var wanted = reference.path("key").asText("");
+    var wanted = reference.key();
     return wanted.isEmpty() || keys.get().contains(wanted) ? Optional.empty()
-        : Optional.of("couldn't find key " + wanted + " in " + (source == Source.SECRET ? "Secret " : "ConfigMap ")
-            + key(name));
+        : Optional.of("couldn't find key " + wanted + " in " + source.kind() + " " + key(name));
   }
 
   private static String notFound(Source source, String name) {
-    return source.field().toLowerCase(Locale.ROOT) + " \"" + name + "\" not found";
-  }
-
-  private static boolean isOptional(JsonNode reference) {
-    return reference.path("optional").asBoolean(false);
+    return source.kind().toLowerCase(Locale.ROOT) + " \"" + name + "\" not found";
   }
 
   private ObjectKey key(String name) {
-    return new ObjectKey(Metadata.namespace(pod), name);
+    return new ObjectKey(pod.namespace(), name);
   }
 }

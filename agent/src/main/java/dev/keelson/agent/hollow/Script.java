@@ -1,8 +1,8 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.base.GoDuration;
+import dev.keelson.orchestrator.types.core.v1.Container;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,16 +49,18 @@ record Script(Optional<Duration> time, int exitCode) {
    * @param usual how long a command takes that does not say so
    * @param ends whether the container is expected to terminate
    */
-  static Script of(JsonNode container, Duration usual, boolean ends) {
-    var words = new ArrayList<String>();
-    container.path("command").forEach(word -> words.add(word.asText()));
-    container.path("args").forEach(word -> words.add(word.asText()));
+  static Script of(Container container, Duration usual, boolean ends) {
+    var words = new ArrayList<>(container.command());
+    words.addAll(container.args());
     if (words.isEmpty()) {
-      boolean talks = container.path("stdin").asBoolean(false);
-      return ends || (!talks && SHELLS.contains(ImageName.of(container.path("image").asText()).family()))
+      return ends || (!container.stdin() && SHELLS.contains(ImageName.of(container.image()).family()))
           ? new Script(Optional.of(usual), 0)
           : FOREVER;
     }
+    return ofCommand(words, usual, ends);
+  }
+
+  static Script ofCommand(List<String> words, Duration usual, boolean ends) {
     var statements = isShell(words) ? List.of(BETWEEN_STATEMENTS.split(words.get(2).strip(), -1))
         : List.of(String.join(" ", words));
     return ends ? play(unconditional(statements), usual, true) : play(statements, usual, false);

@@ -1,8 +1,9 @@
 package dev.keelson.agent.hollow;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.base.GoDuration;
+import dev.keelson.orchestrator.types.core.v1.Probe;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  */
 record SimulatedRun(Latency latency) {
   Script script(HollowPod pod, ContainerSpec container) {
-    var script = Script.of(container.json(), latency.run(), isThereToEnd(pod, container));
+    var script = Script.of(container.definition(), latency.run(), isThereToEnd(pod, container));
     var time = GoDuration.findLenient(pod.desired("run-time"));
     var code = pod.desired("exit-code");
     return new Script(time.isPresent() ? time : script.time(),
@@ -26,25 +27,25 @@ record SimulatedRun(Latency latency) {
   private static boolean isThereToEnd(HollowPod pod, ContainerSpec container) {
     return switch (container.role()) {
       case INIT -> true;
-      case MAIN -> isHook(pod) || pod.pod().path("metadata").path("ownerReferences").valueStream()
-          .anyMatch(owner -> owner.path("kind").asText().equals("Job"));
+      case MAIN -> isHook(pod) || pod.pod().metadata().ownerReferences().stream()
+          .anyMatch(owner -> owner.kind().equals("Job"));
       case SIDECAR, EPHEMERAL -> false;
     };
   }
 
   private static boolean isHook(HollowPod pod) {
-    return pod.pod().path("metadata").path("annotations").has("helm.sh/hook")
-        && !pod.pod().path("spec").path("restartPolicy").asText("Always").equals("Always");
+    return pod.pod().metadata().annotations().containsKey("helm.sh/hook")
+        && pod.pod().spec().restartPolicy().orElse(RestartPolicy.ALWAYS) != RestartPolicy.ALWAYS;
   }
 
   /** The time until a probe succeeds; empty for never. A command fails only if it says so, like {@code exit 1}. */
-  Optional<Duration> untilPassed(HollowPod pod, JsonNode probe) {
+  Optional<Duration> untilPassed(HollowPod pod, Probe probe) {
     var desired = pod.desired("ready-after");
     if (!desired.isEmpty()) {
       return GoDuration.findLenient(desired);
     }
-    boolean fails = !probe.at("/exec/command").isEmpty()
-        && Script.of(probe.path("exec"), Duration.ZERO, false).exitCode() != 0;
+    boolean fails = !probe.exec().command().isEmpty()
+        && Script.ofCommand(probe.exec().command(), Duration.ZERO, false).exitCode() != 0;
     return fails ? Optional.empty() : Optional.of(Duration.ZERO);
   }
 

@@ -1,6 +1,7 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
+import java.util.List;
 
 /** A condition of a node, without its timestamps. */
 record Condition(String type, String status, String reason, String message) {
@@ -8,9 +9,9 @@ record Condition(String type, String status, String reason, String message) {
   static final String SELF_TEST_FAILED = "SelfTestFailed";
 
   /** Whether the conditions of a node's status have this one. */
-  boolean isIn(JsonNode conditions) {
-    return conditions.valueStream().anyMatch(each -> each.path("type").asText().equals(type)
-        && each.path("status").asText().equals(status) && each.path("reason").asText().equals(reason));
+  boolean isIn(List<NodeCondition> conditions) {
+    return conditions.stream().anyMatch(each -> each.type().equals(type)
+        && each.status().equals(status) && each.reason().equals(reason));
   }
 
   /** The reason of the event for it: {@code NodeHasSufficientMemory}, {@code NodeNotReady}. */

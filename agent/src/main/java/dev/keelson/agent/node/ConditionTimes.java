@@ -1,11 +1,10 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +16,11 @@ final class ConditionTimes {
   private record State(String status, Instant since) {}
 
   /** Takes over what the API has. */
-  void recall(JsonNode conditions) {
+  void recall(List<NodeCondition> conditions) {
     for (var condition : conditions) {
       try {
-        var since = Times.parse(condition.path("lastTransitionTime").asText());
-        states.put(condition.path("type").asText(), new State(condition.path("status").asText(), since));
+        var since = Times.parse(condition.lastTransitionTimeText());
+        states.put(condition.type(), new State(condition.status(), since));
       } catch (InvalidValue _) {
         // Without a time it counts from now on.
       }
@@ -41,14 +40,14 @@ final class ConditionTimes {
   }
 
   /** As the API has them; all must have been noted. */
-  ArrayNode written(List<Condition> conditions, Instant now) {
-    var written = JsonNodeFactory.instance.arrayNode();
+  List<NodeCondition> written(List<Condition> conditions, Instant now) {
+    var written = new ArrayList<NodeCondition>();
     for (var condition : conditions) {
       var state = states.get(condition.type());
       var since = state == null ? now : state.since();
-      written.addObject().put("type", condition.type()).put("status", condition.status())
-          .put("lastHeartbeatTime", Times.seconds(now)).put("lastTransitionTime", Times.seconds(since))
-          .put("reason", condition.reason()).put("message", condition.message());
+      written.add(NodeCondition.empty().setType(condition.type()).setStatus(condition.status())
+          .setLastHeartbeatTime(now).setLastTransitionTime(since)
+          .setReason(condition.reason()).setMessage(condition.message()));
     }
     return written;
   }

@@ -1,13 +1,11 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -87,13 +85,13 @@ public final class Heartbeats implements AutoCloseable {
   }
 
   /** For an informer of nodes: reports at once when somebody has created, deleted or resized one of these. */
-  public void nodeChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    after.or(() -> before).map(node -> ObjectKey.of(node).name()).filter(keepers::containsKey)
+  public void nodeChanged(Optional<Node> before, Optional<Node> after) {
+    after.or(() -> before).map(Node::name).filter(keepers::containsKey)
         .filter(_ -> !before.map(Heartbeats::capacity).equals(after.map(Heartbeats::capacity))).ifPresent(due::add);
   }
 
-  private static JsonNode capacity(ObjectNode node) {
-    return node.path("status").path("capacity");
+  private static Map<String, String> capacity(Node node) {
+    return node.status().capacity().texts();
   }
 
   private void work() {

@@ -1,14 +1,13 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 
 /** Records the events of a node, with kubelet's reasons and messages. */
 public final class NodeEvents {
   private final LiveNode live;
-  private final ObjectNode about;
+  private final Node about;
 
   NodeEvents(LiveNode live) {
     this.live = live;
@@ -16,10 +15,10 @@ public final class NodeEvents {
   }
 
   /** The object that the events of a node are about. */
-  public static ObjectNode reference(String name) {
-    var about = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
+  public static Node reference(String name) {
+    var about = Node.create();
     // Kubectl looks for a node's events by this uid.
-    about.putObject("metadata").put("name", name).put("uid", name);
+    about.editMetadata().setName(name).setUid(name);
     return about;
   }
 

@@ -37,7 +37,7 @@ public interface NodeHealth {
   /** All that are here, in any order: the largest are reported. */
   List<NodeImage> images();
 
-  default List<NodeRuntimeHandler> runtimeHandlers() {
+  default List<HandlerFeatures> runtimeHandlers() {
     return List.of();
   }
 

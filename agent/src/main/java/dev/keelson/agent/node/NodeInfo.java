@@ -13,7 +13,7 @@ import java.util.Map;
  * @param providerId the ID of the machine at its cloud provider; empty for none
  */
 public record NodeInfo(String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels,
-    List<Taint> taints, String providerId, Machine machine) {
+    List<InitialTaint> taints, String providerId, Machine machine) {
   /**
    * What runs there.
    *

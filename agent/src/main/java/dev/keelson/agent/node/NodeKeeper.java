@@ -1,17 +1,18 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeAddress;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
+import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -39,7 +40,7 @@ final class NodeKeeper {
   private final ConditionTimes times = new ConditionTimes();
   private final NodeEvents events;
   private final Registration registration;
-  private Optional<ObjectNode> lease = Optional.empty();
+  private Optional<Lease> lease = Optional.empty();
   private String uid = "";
   /** Of the Node when it was last read. */
   private String version = "";
@@ -94,9 +95,9 @@ final class NodeKeeper {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
     times.note(nodeReading.conditions(), now);
-    ObjectNode node;
+    Node node;
     try {
-      node = client.create(ResourceTypes.NODES, "", NodeReport.node(live, status(nodeReading, now)));
+      node = client.create(Node.TYPE, "", NodeReport.node(live, status(nodeReading, now)));
       reported = now;
       newest = Optional.of(nodeReading);
       events.starting();
@@ -107,28 +108,28 @@ final class NodeKeeper {
       }
       node = takeOver(nodeReading.conditions());
     }
-    uid = Metadata.uid(node);
-    version = Metadata.resourceVersion(node);
+    uid = node.uid();
+    version = node.metadata().resourceVersion();
     registration.registered(uid);
   }
 
-  private ObjectNode takeOver(List<Condition> conditions) {
-    var body = JsonNodeFactory.instance.objectNode();
-    NodeReport.labels(live.info()).forEach(body.putObject("metadata").putObject("labels")::put);
-    var node = client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body));
-    addProviderId(node.at("/spec/providerID").asText());
+  private Node takeOver(List<Condition> conditions) {
+    var body = Node.empty();
+    body.editMetadata().setLabels(NodeReport.labels(live.info()));
+    var node = client.patch(Node.TYPE, ObjectKey.of(live.info().name()), Patch.strategic(body));
+    addProviderId(node.spec().providerID());
     events.starting();
-    var present = node.path("spec").path("taints").valueStream().map(Taint::of).toList();
+    var present = node.spec().taints().stream().map(InitialTaint::of).toList();
     live.info().taints().stream().filter(taint -> !present.contains(taint)).forEach(taint -> LOG.info(
         "--register-with-taints applies only to a new node; to add the taint, run: kubectl taint node {} {}",
         live.info().name(), taint));
-    var boot = node.path("status").path("nodeInfo").path("bootID").asText();
+    var boot = node.status().nodeInfo().bootID();
     if (!boot.isEmpty() && !boot.equals(live.ids().boot())) {
       events.rebooted();
     }
     // At each start, kubelet records that it has enough resources. What has changed is recorded with the status.
     events.changed(conditions.stream().filter(condition ->
-        !condition.type().equals(Condition.READY) && condition.isIn(node.path("status").path("conditions"))).toList());
+        !condition.type().equals(Condition.READY) && condition.isIn(node.status().conditions())).toList());
     return node;
   }
 
@@ -139,9 +140,9 @@ final class NodeKeeper {
       return;
     }
     if (stored.isEmpty()) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.putObject("spec").put("providerID", wanted);
-      client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body));
+      var body = Node.empty();
+      body.editSpec().setProviderID(wanted);
+      client.patch(Node.TYPE, ObjectKey.of(live.info().name()), Patch.strategic(body));
     } else {
       LOG.warn("--provider-id cannot replace the ID {} of node {}; drain and delete the node, and restart its agent",
           stored, live.info().name());
@@ -162,17 +163,17 @@ final class NodeKeeper {
       return true;
     }
     var node = find();
-    node.map(found -> found.path("status")).filter(stored -> due || differs(stored, nodeReading))
+    node.map(Node::status).filter(stored -> due || differs(stored, nodeReading))
         .ifPresent(stored -> write(stored, nodeReading, now));
     node.filter(RestoreNotice::isUnclaimed).ifPresent(_ -> new RestoreNotice(client).claim(live.info().name()));
     return node.isPresent();
   }
 
   /** As with kubelet, a node that was deleted stays away until its agent is restarted. */
-  private Optional<ObjectNode> find() {
+  private Optional<Node> find() {
     var name = live.info().name();
-    var node = client.find(ResourceTypes.NODES, ObjectKey.of(name));
-    var found = node.map(Metadata::uid);
+    var node = client.find(Node.TYPE, ObjectKey.of(name));
+    var found = node.map(Node::uid);
     if (!found.equals(Optional.of(uid)) && registration.isRemoved()) {
       node.ifPresent(_ -> registration.replaced());
       return Optional.empty();
@@ -185,7 +186,7 @@ final class NodeKeeper {
     if (node.isEmpty() && !deleted) {
       LOG.warn("Node {} was deleted from the cluster; restart its agent to register it again", name);
     }
-    version = node.map(Metadata::resourceVersion).orElse(version);
+    version = node.map(stored -> stored.metadata().resourceVersion()).orElse(version);
     deleted = node.isEmpty();
     if (found.isPresent() && !found.get().equals(uid)) {
       uid = found.get();
@@ -195,29 +196,30 @@ final class NodeKeeper {
   }
 
   /** Others write the status too: the node controller after missed heartbeats, users, a restore of the store. */
-  private boolean differs(JsonNode stored, NodeReading nodeReading) {
-    return !nodeReading.conditions().stream().allMatch(condition -> condition.isIn(stored.path("conditions")))
+  private boolean differs(NodeStatus stored, NodeReading nodeReading) {
+    return !nodeReading.conditions().stream().allMatch(condition -> condition.isIn(stored.conditions()))
         || !ReportedResources.areCurrent(live, stored);
   }
 
-  private void write(JsonNode stored, NodeReading nodeReading, Instant now) {
-    times.recall(stored.path("conditions"));
+  private void write(NodeStatus stored, NodeReading nodeReading, Instant now) {
+    times.recall(stored.conditions());
     var changed = times.note(nodeReading.conditions(), now);
-    var body = JsonNodeFactory.instance.objectNode();
     var status = status(nodeReading, now);
     // Merged by their type, addresses of two IP families would become one.
-    status.withArrayProperty("addresses").addObject().put("$patch", "replace");
-    status.withObjectProperty("allocatable").setAll(ReportedResources.allocatablePatch(live, stored));
+    status.editAddresses().add(NodeAddress.of(JsonNodeFactory.instance.objectNode().put("$patch", "replace")));
+    ReportedResources.patchAllocatable(live, stored, status);
     // Swap may have been turned off since an earlier agent reported it.
-    status.withObjectProperty("nodeInfo").putIfAbsent("swap", status.nullNode());
-    body.set("status", status);
-    client.patch(ResourceTypes.NODES, ObjectKey.of(live.info().name()), Patch.strategic(body).status());
+    if (!status.nodeInfo().hasSwap()) {
+      status.editNodeInfo().setNull(NodeSystemInfo.SWAP_FIELD);
+    }
+    var body = Node.empty().setStatus(status);
+    client.patch(Node.TYPE, ObjectKey.of(live.info().name()), Patch.strategic(body).status());
     events.changed(changed);
     reported = now;
     newest = Optional.of(nodeReading);
   }
 
-  private ObjectNode status(NodeReading nodeReading, Instant now) {
+  private NodeStatus status(NodeReading nodeReading, Instant now) {
     return NodeReport.status(live, nodeReading.images(), times.written(nodeReading.conditions(), now));
   }
 
@@ -225,14 +227,12 @@ final class NodeKeeper {
     boolean cached = lease.isPresent();
     try {
       var next = lease.isPresent() ? lease.get() : client.get(
-          ResourceTypes.LEASES, new ObjectKey(LEASE_NAMESPACE, live.info().name()));
-      next.withObjectProperty("spec").put("holderIdentity", live.info().name())
-          .put("leaseDurationSeconds", LEASE_SECONDS).put("renewTime", Times.micros(clock.instant()));
-      lease = Optional.of(client.update(ResourceTypes.LEASES, next));
+          Lease.TYPE, new ObjectKey(LEASE_NAMESPACE, live.info().name()));
+      lease = Optional.of(client.update(Lease.TYPE, held(next)));
     } catch (Refusal refused) {
       lease = Optional.empty();
       if (refused.reason() == Reason.NOT_FOUND) {
-        lease = Optional.of(client.create(ResourceTypes.LEASES, LEASE_NAMESPACE, fresh()));
+        lease = Optional.of(client.create(Lease.TYPE, LEASE_NAMESPACE, fresh()));
       } else if (refused.reason() != Reason.CONFLICT) {
         throw refused;
       } else if (cached) {
@@ -241,14 +241,17 @@ final class NodeKeeper {
     }
   }
 
-  private ObjectNode fresh() {
+  private Lease fresh() {
     var name = live.info().name();
-    var made = JsonNodeFactory.instance.objectNode();
-    made.putObject("metadata").put("name", name).put("namespace", LEASE_NAMESPACE)
-        .putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Node")
-        .put("name", name).put("uid", uid);
-    made.putObject("spec").put("holderIdentity", name)
-        .put("leaseDurationSeconds", LEASE_SECONDS).put("renewTime", Times.micros(clock.instant()));
-    return made;
+    var made = Lease.empty();
+    made.editMetadata().setName(name).setNamespace(LEASE_NAMESPACE).editOwnerReferences()
+        .add(OwnerReference.empty().setApiVersion("v1").setKind("Node").setName(name).setUid(uid));
+    return held(made);
+  }
+
+  private Lease held(Lease next) {
+    next.editSpec().setHolderIdentity(live.info().name()).setLeaseDurationSeconds(LEASE_SECONDS)
+        .setRenewTime(clock.instant());
+    return next;
   }
 }

@@ -1,8 +1,13 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.ContainerImage;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeAddress;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
+import dev.keelson.orchestrator.types.core.v1.NodeRuntimeHandler;
+import dev.keelson.orchestrator.types.core.v1.NodeRuntimeHandlerFeatures;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
+import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +22,13 @@ final class NodeReport {
   private NodeReport() {}
 
   /** The object to register. */
-  static ObjectNode node(LiveNode live, ObjectNode status) {
-    var node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
-    var metadata = node.putObject("metadata").put("name", live.info().name());
-    labels(live.info()).forEach(metadata.putObject("labels")::put);
-    metadata.putObject("annotations").put(VolumeAnnotations.MANAGED_ATTACH, "true");
-    var spec = node.putObject("spec");
-    live.info().taints().forEach(taint -> spec.withArrayProperty("taints").add(taint.json()));
-    if (!live.info().providerId().isEmpty()) {
-      spec.put("providerID", live.info().providerId());
-    }
-    node.set("status", status);
-    return node;
+  static Node node(LiveNode live, NodeStatus status) {
+    var node = Node.create();
+    node.editMetadata().setName(live.info().name()).setLabels(labels(live.info()))
+        .editAnnotations().put(VolumeAnnotations.MANAGED_ATTACH, "true");
+    node.editSpec().setTaints(live.info().taints().stream().map(InitialTaint::toTaint).toList())
+        .setProviderID(live.info().providerId()).omitEmpty();
+    return node.setStatus(status);
   }
 
   /** In one order, so that two reports of the same are equal. */
@@ -45,47 +45,37 @@ final class NodeReport {
    *
    * @param conditions as they are written
    */
-  static ObjectNode status(LiveNode live, List<NodeImage> images, ArrayNode conditions) {
-    var status = JsonNodeFactory.instance.objectNode();
-    live.capacityNow().forEach(status.putObject("capacity")::put);
-    live.allocatableNow().forEach(status.putObject("allocatable")::put);
-    status.set("conditions", conditions);
-    var addresses = status.putArray("addresses");
-    live.info().addresses().forEach(address ->
-        addresses.addObject().put("type", "InternalIP").put("address", address));
-    addresses.addObject().put("type", "Hostname").put("address", live.info().name());
-    status.putObject("daemonEndpoints").putObject("kubeletEndpoint").put("Port", live.port());
-    status.set("nodeInfo", info(live));
-    live.vitals().runtimeHandlers().forEach(
-        handler -> status.withArrayProperty("runtimeHandlers").add(handler.json()));
-    live.vitals().hasGroupsPolicy().ifPresent(has -> status.putObject("features").put("supplementalGroupsPolicy", has));
-    DECLARED_FEATURES.forEach(feature -> status.withArrayProperty("declaredFeatures").add(feature));
-    if (!images.isEmpty()) {
-      status.set("images", images(images));
+  static NodeStatus status(LiveNode live, List<NodeImage> images, List<NodeCondition> conditions) {
+    var status = NodeStatus.empty();
+    status.editCapacity().texts().putAll(live.capacityNow());
+    status.editAllocatable().texts().putAll(live.allocatableNow());
+    status.setConditions(conditions);
+    var addresses = status.editAddresses();
+    live.info().addresses().forEach(ip -> addresses.add(NodeAddress.empty().setType("InternalIP").setAddress(ip)));
+    addresses.add(NodeAddress.empty().setType("Hostname").setAddress(live.info().name()));
+    status.editDaemonEndpoints().editKubeletEndpoint().setPort(live.port());
+    status.setNodeInfo(info(live));
+    for (var handler : live.vitals().runtimeHandlers()) {
+      var features = NodeRuntimeHandlerFeatures.empty().setRecursiveReadOnlyMounts(handler.recursiveReadOnlyMounts())
+          .setUserNamespaces(handler.userNamespaces());
+      status.editRuntimeHandlers().add(NodeRuntimeHandler.empty().setName(handler.name()).setFeatures(features));
     }
+    live.vitals().hasGroupsPolicy().ifPresent(has -> status.editFeatures().setSupplementalGroupsPolicy(has));
+    status.setDeclaredFeatures(DECLARED_FEATURES);
+    images.forEach(image ->
+        status.editImages().add(ContainerImage.empty().setNames(image.names()).setSizeBytes(image.sizeBytes())));
     return status;
   }
 
-  private static ArrayNode images(List<NodeImage> images) {
-    var written = JsonNodeFactory.instance.arrayNode();
-    for (var image : images) {
-      var entry = written.addObject();
-      image.names().forEach(entry.putArray("names")::add);
-      entry.put("sizeBytes", image.sizeBytes());
-    }
-    return written;
-  }
-
-  private static ObjectNode info(LiveNode live) {
+  private static NodeSystemInfo info(LiveNode live) {
     var machine = live.info().machine();
     var ids = live.ids();
-    var info = JsonNodeFactory.instance.objectNode()
-        .put("machineID", ids.machine()).put("systemUUID", ids.system()).put("bootID", ids.boot())
-        .put("kernelVersion", machine.kernelVersion()).put("osImage", machine.osImage())
-        .put("containerRuntimeVersion", machine.runtime()).put("kubeletVersion", machine.kubeletVersion())
-        .put("kubeProxyVersion", "").put("operatingSystem", "linux").put("architecture", machine.architecture());
+    var info = NodeSystemInfo.empty().setMachineID(ids.machine()).setSystemUUID(ids.system()).setBootID(ids.boot())
+        .setKernelVersion(machine.kernelVersion()).setOsImage(machine.osImage())
+        .setContainerRuntimeVersion(machine.runtime()).setKubeletVersion(machine.kubeletVersion())
+        .setKubeProxyVersion("").setOperatingSystem("linux").setArchitecture(machine.architecture());
     if (machine.swapBytes() > 0) {
-      info.putObject("swap").put("capacity", machine.swapBytes());
+      info.editSwap().setCapacity(machine.swapBytes());
     }
     return info;
   }

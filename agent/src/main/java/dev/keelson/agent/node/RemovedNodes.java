@@ -1,12 +1,10 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.join.NodeConfigMap;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.Map;
 
 /**
@@ -20,21 +18,20 @@ public record RemovedNodes(ApiClient client) {
   /** For administrators. May be repeated. */
   public void add(String id, String name, Instant now) {
     map().create();
-    var patch = JsonNodeFactory.instance.objectNode();
-    var data = patch.putObject("data");
-    map().data().propertyStream()
-        .sorted(Comparator.comparing((Map.Entry<String, JsonNode> entry) -> entry.getValue().asText()).reversed())
+    var patch = ConfigMap.empty();
+    var data = patch.editData();
+    map().entries().entrySet().stream().sorted(Map.Entry.<String, String>comparingByValue().reversed())
         .skip(ENTRIES_MAX - 1).forEach(entry -> data.putNull(entry.getKey()));
     data.put(id, now.truncatedTo(ChronoUnit.SECONDS) + " " + name);
     map().patch(patch);
   }
 
   public boolean hasId(String id) {
-    return map().data().has(id);
+    return map().entries().containsKey(id);
   }
 
   public boolean hasName(String name) {
-    return map().data().valueStream().anyMatch(value -> value.asText().endsWith(" " + name));
+    return map().entries().values().stream().anyMatch(value -> value.endsWith(" " + name));
   }
 
   private NodeConfigMap map() {

@@ -1,9 +1,8 @@
 package dev.keelson.agent.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.view.MapView;
 import java.util.Map;
 
 /**
@@ -18,35 +17,34 @@ public final class ReportedResources {
     return name.contains("/") && !name.contains("kubernetes.io/");
   }
 
-  /** What a merge patch has to set, or remove with null, so that allocatable follows the capacity of others. */
-  static ObjectNode allocatablePatch(LiveNode live, JsonNode status) {
-    var patch = JsonNodeFactory.instance.objectNode();
-    var capacity = status.path("capacity");
-    var allocatable = status.path("allocatable");
+  /** Sets entries of a merge patch, or removes them with null, so that allocatable follows the capacity of others. */
+  static void patchAllocatable(LiveNode live, NodeStatus status, NodeStatus patch) {
+    var capacity = status.capacity().texts();
     var own = live.capacityNow();
-    for (var each : capacity.properties()) {
-      if (!own.containsKey(each.getKey()) && !isSame(each.getValue().asText(), allocatable.path(each.getKey()))) {
-        patch.set(each.getKey(), each.getValue());
+    capacity.forEach((name, amount) -> {
+      if (!own.containsKey(name) && !has(status.allocatable(), name, amount)) {
+        patch.editAllocatable().texts().put(name, amount);
       }
-    }
-    allocatable.propertyStream().map(Map.Entry::getKey)
-        .filter(name -> isExtended(name) && !capacity.has(name) && !own.containsKey(name))
-        .forEach(patch::putNull);
-    return patch;
+    });
+    status.allocatable().keySet().stream()
+        .filter(name -> isExtended(name) && !capacity.containsKey(name) && !own.containsKey(name))
+        .forEach(name -> patch.editAllocatable().putNull(name));
   }
 
   /** Whether a status needs no change. */
-  static boolean areCurrent(LiveNode live, JsonNode status) {
-    return contains(status.path("capacity"), live.capacityNow())
-        && contains(status.path("allocatable"), live.allocatableNow()) && allocatablePatch(live, status).isEmpty();
+  static boolean areCurrent(LiveNode live, NodeStatus status) {
+    var patch = NodeStatus.empty();
+    patchAllocatable(live, status, patch);
+    return patch.isEmpty() && contains(status.capacity(), live.capacityNow())
+        && contains(status.allocatable(), live.allocatableNow());
   }
 
-  private static boolean contains(JsonNode stored, Map<String, String> own) {
-    return own.entrySet().stream().allMatch(each -> isSame(each.getValue(), stored.path(each.getKey())));
+  private static boolean contains(MapView<Quantity> stored, Map<String, String> own) {
+    return own.entrySet().stream().allMatch(each -> has(stored, each.getKey(), each.getValue()));
   }
 
   /** The API writes quantities in their canonical form. */
-  private static boolean isSame(String quantity, JsonNode stored) {
-    return !stored.isMissingNode() && Quantity.parse(quantity).compareTo(Quantity.parse(stored.asText())) == 0;
+  private static boolean has(MapView<Quantity> stored, String name, String amount) {
+    return stored.containsKey(name) && Quantity.parse(amount).compareTo(stored.getOrZero(name)) == 0;
   }
 }

@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.Crashed;
-import dev.keelson.agent.pod.ContainerState.CreateFailed;
-import dev.keelson.agent.pod.ContainerState.Creating;
-import dev.keelson.agent.pod.ContainerState.Done;
-import dev.keelson.agent.pod.ContainerState.FetchDelayed;
-import dev.keelson.agent.pod.ContainerState.FetchFailed;
-import dev.keelson.agent.pod.ContainerState.Fetching;
-import dev.keelson.agent.pod.ContainerState.Halting;
-import dev.keelson.agent.pod.ContainerState.Idle;
-import dev.keelson.agent.pod.ContainerState.Live;
+import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.CreateFailed;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Done;
+import dev.keelson.agent.pod.RunState.FetchDelayed;
+import dev.keelson.agent.pod.RunState.FetchFailed;
+import dev.keelson.agent.pod.RunState.Fetching;
+import dev.keelson.agent.pod.RunState.Halting;
+import dev.keelson.agent.pod.RunState.Idle;
+import dev.keelson.agent.pod.RunState.Live;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import java.time.Instant;
@@ -26,14 +26,14 @@ import java.util.Optional;
  * @param failures the delay of trying again to fetch or start it
  */
 public record ContainerRun(
-    ContainerSpec spec, ContainerState state, int restarts, Optional<Instance> instance, Optional<Termination> last,
+    ContainerSpec spec, RunState state, int restarts, Optional<Instance> instance, Optional<Termination> last,
     Optional<Termination> beforeLast, RetryDelay crashes, RetryDelay failures) {
   public static ContainerRun of(ContainerSpec spec) {
     return new ContainerRun(
         spec, new Idle(), 0, Optional.empty(), Optional.empty(), Optional.empty(), RetryDelay.NONE, RetryDelay.NONE);
   }
 
-  ContainerRun in(ContainerState next) {
+  ContainerRun in(RunState next) {
     return new ContainerRun(spec, next, restarts, instance, last, beforeLast, crashes, failures);
   }
 

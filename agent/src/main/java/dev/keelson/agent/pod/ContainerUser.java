@@ -1,7 +1,6 @@
 package dev.keelson.agent.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,15 +11,13 @@ public record ContainerUser(long uid, long gid, List<Long> supplementalGroups) {
   }
 
   /** Reads it from a container's status. */
-  static Optional<ContainerUser> in(JsonNode status) {
-    return Optional.of(status.at("/user/linux")).filter(JsonNode::isObject).map(user -> new ContainerUser(
-        user.path("uid").asLong(), user.path("gid").asLong(),
-        user.path("supplementalGroups").valueStream().map(JsonNode::asLong).toList()));
+  static Optional<ContainerUser> in(ContainerStatus status) {
+    return status.user().linux().toOptional()
+        .map(user -> new ContainerUser(user.uid(), user.gid(), user.supplementalGroups()));
   }
 
   /** Adds it to a container's status. */
-  public void addTo(ObjectNode status) {
-    var user = status.putObject("user").putObject("linux").put("uid", uid).put("gid", gid);
-    supplementalGroups.forEach(group -> user.withArrayProperty("supplementalGroups").add(group));
+  public void addTo(ContainerStatus status) {
+    status.editUser().editLinux().setUid(uid).setGid(gid).setSupplementalGroups(supplementalGroups).omitEmpty();
   }
 }

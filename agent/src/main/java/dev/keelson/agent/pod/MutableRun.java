@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ final class MutableRun {
   final List<Action> actions = new ArrayList<>();
   final List<ContainerRun> containers;
   final Instant startTime;
-  PodSpec spec;
+  RunSpec spec;
   Stage stage;
   List<String> addresses;
 

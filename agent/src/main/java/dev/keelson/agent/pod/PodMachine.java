@@ -12,7 +12,7 @@ import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ public final class PodMachine {
   private PodMachine() {}
 
   /** The first step of a new pod. */
-  public static Step begin(PodSpec spec, Instant now) {
+  public static Step begin(RunSpec spec, Instant now) {
     var mutableRun = new MutableRun(PodRun.fresh(spec, now), now);
     if (spec.deleting()) {
       mutableRun.stage = new Stopping(new Deleted(), now);
@@ -93,7 +93,7 @@ public final class PodMachine {
    * sidecars: a main container may wait for what a sidecar's hook does, or use up the whole grace period.
    */
   public static List<ContainerSpec> earlyPreStopHooks(PodRun run) {
-    return specs(run, true).filter(spec -> spec.json().path("lifecycle").has("preStop")).toList();
+    return specs(run, true).filter(spec -> spec.definition().lifecycle().hasPreStop()).toList();
   }
 
   /**

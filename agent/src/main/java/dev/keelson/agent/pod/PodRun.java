@@ -11,7 +11,8 @@ import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,14 +26,14 @@ import java.util.stream.Stream;
  * @param addresses of its sandbox, one of each kind of IP, the usual one first; none while there is no sandbox
  */
 public record PodRun(
-    PodSpec spec, Stage stage, List<ContainerRun> containers, Instant startTime, List<String> addresses) {
+    RunSpec spec, Stage stage, List<ContainerRun> containers, Instant startTime, List<String> addresses) {
   public PodRun {
     containers = List.copyOf(containers);
     addresses = List.copyOf(addresses);
   }
 
   /** Of a pod that nothing is known of. */
-  public static PodRun fresh(PodSpec spec, Instant now) {
+  public static PodRun fresh(RunSpec spec, Instant now) {
     return new PodRun(
         spec, new Preparing(), spec.containers().stream().map(ContainerRun::of).toList(), now, List.of());
   }
@@ -121,17 +122,17 @@ public record PodRun(
   }
 
   /** {@code status.phase}. It is final only when nothing runs (kubelet since 1.27). */
-  public Phase phase() {
+  public PodPhase phase() {
     if (stage instanceof Ended(var cause, _)) {
       boolean through = !(cause instanceof Verdict) && mains().allMatch(ContainerRun::hasSucceeded)
           && !(spec.mayRestartAll() && hasOpenInitContainer());
-      return through ? Phase.SUCCEEDED : Phase.FAILED;
+      return through ? PodPhase.SUCCEEDED : PodPhase.FAILED;
     }
     if (stage instanceof Initialising && spec.mayRestartAll() && hasOpenInitContainer()) {
-      return Phase.PENDING;
+      return PodPhase.PENDING;
     }
     boolean begun = isInitialised() && mains().allMatch(each -> each.isAlive() || each.last().isPresent());
-    return begun ? Phase.RUNNING : Phase.PENDING;
+    return begun ? PodPhase.RUNNING : PodPhase.PENDING;
   }
 
   private boolean hasOpenInitContainer() {

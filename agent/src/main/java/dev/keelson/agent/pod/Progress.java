@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.Crashed;
-import dev.keelson.agent.pod.ContainerState.CreateFailed;
-import dev.keelson.agent.pod.ContainerState.Creating;
-import dev.keelson.agent.pod.ContainerState.Done;
-import dev.keelson.agent.pod.ContainerState.FetchDelayed;
-import dev.keelson.agent.pod.ContainerState.FetchFailed;
-import dev.keelson.agent.pod.ContainerState.Fetching;
-import dev.keelson.agent.pod.ContainerState.Halting;
-import dev.keelson.agent.pod.ContainerState.Idle;
-import dev.keelson.agent.pod.ContainerState.Live;
+import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.CreateFailed;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Done;
+import dev.keelson.agent.pod.RunState.FetchDelayed;
+import dev.keelson.agent.pod.RunState.FetchFailed;
+import dev.keelson.agent.pod.RunState.Fetching;
+import dev.keelson.agent.pod.RunState.Halting;
+import dev.keelson.agent.pod.RunState.Idle;
+import dev.keelson.agent.pod.RunState.Live;
 import dev.keelson.agent.pod.Stage.Cause.Through;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Stopping;
@@ -79,7 +79,7 @@ final class Progress {
   /** Main containers start together, but each waits for the postStart hooks of those listed before it. */
   private static boolean isHeldUp(MutableRun mutableRun, ContainerRun run) {
     return mutableRun.containers.stream().takeWhile(each -> !each.name().equals(run.name()))
-        .anyMatch(each -> each.is(ContainerRole.MAIN) && each.spec().json().at("/lifecycle/postStart").isObject()
+        .anyMatch(each -> each.is(ContainerRole.MAIN) && each.spec().definition().lifecycle().hasPostStart()
             && (each.state() instanceof Fetching || each.state() instanceof Creating));
   }
 

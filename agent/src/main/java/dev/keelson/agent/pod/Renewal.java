@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.Idle;
+import dev.keelson.agent.pod.RunState.Idle;
 import dev.keelson.agent.pod.Stage.Cause.Through;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Preparing;
@@ -9,7 +9,7 @@ import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.RestartAction;
-import dev.keelson.agent.pod.spec.RestartPolicy;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.List;
 
 /**

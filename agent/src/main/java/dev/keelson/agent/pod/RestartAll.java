@@ -1,16 +1,16 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.Afterwards;
-import dev.keelson.agent.pod.ContainerState.Crashed;
-import dev.keelson.agent.pod.ContainerState.CreateFailed;
-import dev.keelson.agent.pod.ContainerState.Creating;
-import dev.keelson.agent.pod.ContainerState.Done;
-import dev.keelson.agent.pod.ContainerState.FetchDelayed;
-import dev.keelson.agent.pod.ContainerState.FetchFailed;
-import dev.keelson.agent.pod.ContainerState.Fetching;
-import dev.keelson.agent.pod.ContainerState.Halting;
-import dev.keelson.agent.pod.ContainerState.Idle;
-import dev.keelson.agent.pod.ContainerState.Live;
+import dev.keelson.agent.pod.RunState.Afterwards;
+import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.CreateFailed;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Done;
+import dev.keelson.agent.pod.RunState.FetchDelayed;
+import dev.keelson.agent.pod.RunState.FetchFailed;
+import dev.keelson.agent.pod.RunState.Fetching;
+import dev.keelson.agent.pod.RunState.Halting;
+import dev.keelson.agent.pod.RunState.Idle;
+import dev.keelson.agent.pod.RunState.Live;
 import dev.keelson.agent.pod.Stage.Initialising;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Working;

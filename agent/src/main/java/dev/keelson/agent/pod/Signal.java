@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
 import dev.keelson.base.GoDuration;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -11,7 +11,7 @@ import java.util.Set;
 /** An event for {@link PodMachine}. */
 public sealed interface Signal {
   /** The pod's object has changed; also sent when it is being deleted. */
-  record SpecChanged(PodSpec spec) implements Signal {}
+  record SpecChanged(RunSpec spec) implements Signal {}
 
   /** The pod's sandbox is there, with its addresses. */
   record SandboxCreated(List<String> addresses) implements Signal {

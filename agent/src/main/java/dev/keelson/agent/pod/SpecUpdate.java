@@ -1,16 +1,16 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.Afterwards;
-import dev.keelson.agent.pod.ContainerState.Crashed;
-import dev.keelson.agent.pod.ContainerState.CreateFailed;
-import dev.keelson.agent.pod.ContainerState.Creating;
-import dev.keelson.agent.pod.ContainerState.Done;
-import dev.keelson.agent.pod.ContainerState.FetchDelayed;
-import dev.keelson.agent.pod.ContainerState.FetchFailed;
-import dev.keelson.agent.pod.ContainerState.Fetching;
-import dev.keelson.agent.pod.ContainerState.Halting;
-import dev.keelson.agent.pod.ContainerState.Idle;
-import dev.keelson.agent.pod.ContainerState.Live;
+import dev.keelson.agent.pod.RunState.Afterwards;
+import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.CreateFailed;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Done;
+import dev.keelson.agent.pod.RunState.FetchDelayed;
+import dev.keelson.agent.pod.RunState.FetchFailed;
+import dev.keelson.agent.pod.RunState.Fetching;
+import dev.keelson.agent.pod.RunState.Halting;
+import dev.keelson.agent.pod.RunState.Idle;
+import dev.keelson.agent.pod.RunState.Live;
 import dev.keelson.agent.pod.Stage.Cause.Deleted;
 import dev.keelson.agent.pod.Stage.Cause.Through;
 import dev.keelson.agent.pod.Stage.Ended;
@@ -23,13 +23,13 @@ import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
 
 /** Handles a new version of the pod's object: images may have changed, and the pod may have been deleted. */
 final class SpecUpdate {
   private SpecUpdate() {}
 
-  static void take(MutableRun mutableRun, PodSpec spec) {
+  static void take(MutableRun mutableRun, RunSpec spec) {
     mutableRun.spec = spec;
     for (var asked : spec.containers()) {
       mutableRun.container(asked.name()).ifPresentOrElse(

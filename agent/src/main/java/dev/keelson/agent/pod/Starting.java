@@ -1,12 +1,12 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.CreateFailed;
-import dev.keelson.agent.pod.ContainerState.Creating;
-import dev.keelson.agent.pod.ContainerState.Done;
-import dev.keelson.agent.pod.ContainerState.FetchFailed;
-import dev.keelson.agent.pod.ContainerState.Fetching;
-import dev.keelson.agent.pod.ContainerState.Halting;
-import dev.keelson.agent.pod.ContainerState.Live;
+import dev.keelson.agent.pod.RunState.CreateFailed;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Done;
+import dev.keelson.agent.pod.RunState.FetchFailed;
+import dev.keelson.agent.pod.RunState.Fetching;
+import dev.keelson.agent.pod.RunState.Halting;
+import dev.keelson.agent.pod.RunState.Live;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -129,8 +129,8 @@ final class Starting {
   /** Without a readiness probe it is ready as soon as it runs. */
   static void began(MutableRun mutableRun, Signal.Started began) {
     mutableRun.container(began.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
-      var ready = !run.spec().json().has("readinessProbe");
-      var started = !run.spec().json().has("startupProbe");
+      var ready = !run.spec().definition().hasReadinessProbe();
+      var started = !run.spec().definition().hasStartupProbe();
       mutableRun.put(run.began(new Live(recordStarted(mutableRun, run), started, ready), began.instance()));
     });
   }

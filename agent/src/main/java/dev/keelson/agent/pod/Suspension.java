@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.ContainerState.Idle;
+import dev.keelson.agent.pod.RunState.Idle;
 import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Initialising;
@@ -11,7 +11,7 @@ import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
-import dev.keelson.agent.pod.spec.RestartPolicy;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

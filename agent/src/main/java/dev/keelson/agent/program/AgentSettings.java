@@ -2,7 +2,7 @@ package dev.keelson.agent.program;
 
 import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.iptables.Layout;
-import dev.keelson.agent.node.Taint;
+import dev.keelson.agent.node.InitialTaint;
 import dev.keelson.agent.node.join.KnownServers;
 import dev.keelson.agent.pod.environment.NodeResolvers;
 import dev.keelson.agent.runtime.containerd.DropIns;
@@ -25,7 +25,8 @@ import java.util.function.Supplier;
  */
 record AgentSettings(
     Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
-    Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels, List<Taint> taints,
+    Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels,
+    List<InitialTaint> taints,
     String providerId, Limits limits, CgroupFlags cgroups, Supplier<Map<String, String>> flags) {
   AgentSettings {
     addresses = List.copyOf(addresses);

@@ -1,8 +1,8 @@
 package dev.keelson.agent.program;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.node.machine.Reserve;
+import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
@@ -49,8 +49,8 @@ final class CgroupFlags {
   }
 
   /** Adds kubelet's field to what {@code /configz} serves. */
-  void describe(ObjectNode kubelet) {
-    kubeReserved.forEach((resource, amount) -> kubelet.withObjectProperty("kubeReserved").put(resource, amount));
+  void describe(KubeletConfiguration kubelet) {
+    kubeReserved.forEach((resource, amount) -> kubelet.editKubeReserved().put(resource, amount));
   }
 
   static final class Driver implements ITypeConverter<CgroupDriver> {

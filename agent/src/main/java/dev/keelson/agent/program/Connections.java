@@ -15,8 +15,10 @@ import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.client.informer.ObjectListener;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,8 +50,8 @@ final class Connections {
   }
 
   /** Returns the listener for the pods of this node. */
-  Listener open(NetworkSettings podNetwork, Informer nodes, NodeDns dns, NodeSelfTest selfTest, Closer parts,
-      AgentMetrics metrics) throws IOException {
+  ObjectListener<Pod> open(NetworkSettings podNetwork, TypedInformer<Node> nodes, NodeDns dns, NodeSelfTest selfTest,
+      Closer parts, AgentMetrics metrics) throws IOException {
     boolean connected = PodNetwork.isConfigured(NETWORKS);
     var policies = parts.add(NetworkPolicies.start(new PolicySettings(settings.name(), Tools.HERE), client, nodes,
         ForwardClock.SYSTEM, random, reporter("network policy enforcement")));

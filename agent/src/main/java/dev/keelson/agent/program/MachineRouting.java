@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.node.NodeAddress;
+import dev.keelson.agent.node.AddressDetection;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.http.HostAddress;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param servers the hosts of the API servers
  */
-record MachineRouting(List<String> servers) implements NodeAddress.Routing {
+record MachineRouting(List<String> servers) implements AddressDetection.Routing {
   /** Waits for the node's address, and makes the agent exit when it changes. */
   static String nodeAddress(List<Path> kubeconfigs, Path data, Closer parts, AgentLife life)
       throws IOException, InterruptedException {
@@ -31,7 +31,7 @@ record MachineRouting(List<String> servers) implements NodeAddress.Routing {
     for (var file : kubeconfigs) {
       Optional.ofNullable(URI.create(Kubeconfig.read(file).server()).getHost()).ifPresent(hosts::add);
     }
-    var address = parts.add(NodeAddress.await(new MachineRouting(hosts), data));
+    var address = parts.add(AddressDetection.await(new MachineRouting(hosts), data));
     address.watch(life::exit);
     return address.address();
   }

@@ -2,7 +2,6 @@ package dev.keelson.agent.program;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.AdmissionChecks;
 import dev.keelson.agent.admission.AppArmor;
 import dev.keelson.agent.admission.GroupsPolicy;
@@ -75,16 +74,17 @@ import dev.keelson.base.Product;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.event.EventWriter;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.client.informer.ObjectListener;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -178,7 +178,7 @@ final class NodeAgent {
     var devices = new NodeDevices(settings, parts, metrics);
     var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins());
     vitals.start(heartbeats::reportNow);
-    var nodes = parts.add(Informer.start(cluster, ResourceTypes.NODES, Selection.ALL, random));
+    var nodes = parts.add(TypedInformer.start(cluster, Node.TYPE, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
     var names = NodeDns.start(settings, cluster, random, readiness, parts);
     var equipment = equipment(cri, allocatable, podGroups, devices);
@@ -221,8 +221,8 @@ final class NodeAgent {
     return settings.runtime().isEmpty() ? Optional.of(settings.data()) : Optional.empty();
   }
 
-  private Optional<ObjectNode> ownNode(Informer nodes) {
-    return nodes.indexer().get(ObjectKey.of(settings.name()));
+  private Optional<Node> ownNode(TypedInformer<Node> nodes) {
+    return nodes.lister().get(ObjectKey.of(settings.name()));
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
@@ -321,7 +321,7 @@ final class NodeAgent {
   }
 
   /** While the node object is unknown, the checks that need it are skipped. */
-  private PodAdmission gate(Informer nodes, RuntimeHealth vitals, NodeDevices devices) {
+  private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth vitals, NodeDevices devices) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
         .or(() -> devices.refusal(running, pod))
@@ -334,15 +334,15 @@ final class NodeAgent {
   }
 
   /** A node that was deleted and registers again may get another pod network. Before the network is configured. */
-  private void followPodNetwork(Informer nodes, PodNode node) {
+  private void followPodNetwork(TypedInformer<Node> nodes, PodNode node) {
     var before = FormerNetworks.configured(Connections.NETWORKS);
-    var _ = nodes.listen((_, after) -> after.filter(object -> ObjectKey.of(object).name().equals(settings.name()))
+    var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(settings.name()))
         .ifPresent(own -> node.leaveNetworks(FormerNetworks.among(before, own)))); // ends with the informer
   }
 
-  private void follow(PodNode node, MirrorPods mirrors, Listener network) {
+  private void follow(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network) {
     var here = Selection.ofFields("spec.nodeName=" + settings.name());
-    var pods = parts.add(Informer.start(client, ResourceTypes.PODS, here, random, StaticPods::removeMirrorMark));
+    var pods = parts.add(TypedInformer.start(client, Pod.TYPE, here, random, StaticPods::removeMirrorMark));
     pods.listen((before, after) -> {
       notify(node::podChanged, before.filter(pod -> !MirrorPods.isMirror(pod)),
           after.filter(pod -> !MirrorPods.isMirror(pod)));
@@ -353,14 +353,14 @@ final class NodeAgent {
     node.complete();
   }
 
-  private static void notify(Listener listener, Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  private static void notify(ObjectListener<Pod> listener, Optional<Pod> before, Optional<Pod> after) {
     if (before.isPresent() || after.isPresent()) {
       listener.changed(before, after);
     }
   }
 
-  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver, Informer nodes,
-      PodDependencies equipment) throws IOException {
+  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver,
+      TypedInformer<Node> nodes, PodDependencies equipment) throws IOException {
     var volumes = equipment.volumes();
     var credentials = new ServingIdentity(settings);
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));

@@ -1,6 +1,5 @@
 package dev.keelson.agent.program;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.AdmissionChecks.Refusal;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.plugin.AllocationFailure;
@@ -13,8 +12,9 @@ import dev.keelson.agent.grpc.UnixServer;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.runtime.PodNode;
-import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.util.Collection;
@@ -47,22 +47,22 @@ final class NodeDevices {
     return allocations.plugins();
   }
 
-  Optional<Refusal> refusal(Collection<ObjectNode> running, ObjectNode pod) {
+  Optional<Refusal> refusal(Collection<Pod> running, Pod pod) {
     return new DeviceAdmission(allocations).refusal(running, pod)
         .map(message -> new Refusal(AllocationFailure.REJECTED, message));
   }
 
   /** See {@link DeviceAdmission#remainder}. */
-  ObjectNode remainder(ObjectNode node, ObjectNode pod) {
+  Node remainder(Node node, Pod pod) {
     return new DeviceAdmission(allocations).remainder(node, pod);
   }
 
   /** Reports devices in the statuses of the node and its pods, and in the pod resources API. */
-  void report(Heartbeats heartbeats, Informer nodes, PodNode node, Devices claims) {
+  void report(Heartbeats heartbeats, TypedInformer<Node> nodes, PodNode node, Devices claims) {
     plugins().onChange(heartbeats::reportNow);
     plugins().onChange(node::devicesChanged);
     heartbeats.reportNow(); // for the plugins that have registered already
-    var _ = nodes.listen((_, after) -> after.filter(object -> ObjectKey.of(object).name().equals(nodeName))
+    var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(nodeName))
         .ifPresent(allocations::nodeChanged)); // ends with the informer
     var service = new PodResourcesService(node::activePods, allocations, claims);
     metrics.add(service::families);

@@ -8,9 +8,9 @@ import dev.keelson.agent.network.proxy.EarlyDnsRedirect;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -57,9 +57,9 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   }
 
   /** Turns the server off and on as the node's annotation says, until the informer is closed. */
-  void follow(Informer nodes, String nodeName) {
+  void follow(TypedInformer<Node> nodes, String nodeName) {
     var _ = nodes.listen((_, after) -> {
-      if (server.isPresent() && after.isPresent() && ObjectKey.of(after.get()).name().equals(nodeName)) {
+      if (server.isPresent() && after.isPresent() && after.get().name().equals(nodeName)) {
         var _ = server.get().set(ClusterNetwork.of(after.get()).dns());
       }
     });

@@ -1,6 +1,5 @@
 package dev.keelson.agent.program;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.eviction.Evictor;
 import dev.keelson.agent.eviction.LocalNodeView;
 import dev.keelson.agent.linux.NativeLinux;
@@ -20,7 +19,8 @@ import dev.keelson.agent.stats.NodeStatsProvider;
 import dev.keelson.agent.stats.UsageHistory;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -81,11 +81,10 @@ final class NodeMaintenance {
   }
 
   private Set<String> podUids() {
-    return runtimePods.pods().stream().map(Metadata::uid).collect(Collectors.toSet());
+    return runtimePods.pods().stream().map(Pod::uid).collect(Collectors.toSet());
   }
 
-  private Collection<ObjectNode> running() {
-    return runtimePods.pods().stream()
-        .filter(pod -> !pod.path("status").path("phase").asText().matches("Succeeded|Failed")).toList();
+  private Collection<Pod> running() {
+    return runtimePods.pods().stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
   }
 }

@@ -15,7 +15,7 @@ import dev.keelson.agent.network.podnetwork.KernelDefaults;
 import dev.keelson.agent.network.podnetwork.NetworkRemoval;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.proxy.IptablesRemoval;
-import dev.keelson.agent.node.NodeAddress;
+import dev.keelson.agent.node.AddressDetection;
 import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
@@ -42,7 +42,7 @@ public final class NodeReset {
   /** The entries of a data directory, in the order in which they may be deleted. */
   public static final List<String> DATA_ENTRIES = List.of("containerd", "containerd.log", "containerd.log.1", "pods",
       "volumes", "devices", "reports", "reserve", "images", "image-pulls", "imported-images.json", "servers.json",
-      "pki", StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, NodeAddress.FALLBACK_FILE,
+      "pki", StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, AddressDetection.FALLBACK_FILE,
       NodeDns.DISABLED_FILE, Baseline.FILE + ".new", Baseline.FILE, "lock");
   /** Lets a database in a hostPath volume close its files. */
   private static final Duration POD_GRACE = Duration.ofSeconds(2);

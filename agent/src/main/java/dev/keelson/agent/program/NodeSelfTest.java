@@ -1,6 +1,5 @@
 package dev.keelson.agent.program;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.agent.network.podnetwork.NetworkSettings;
@@ -15,8 +14,9 @@ import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,21 +54,21 @@ final class NodeSelfTest {
    *
    * @param network completes when pods can be attached
    */
-  SelfTest start(NetworkSettings podNetwork, Informer nodes, NodeDns dns, CompletableFuture<Void> network) {
+  SelfTest start(NetworkSettings podNetwork, TypedInformer<Node> nodes, NodeDns dns, CompletableFuture<Void> network) {
     var replacement = dns.replacement();
     // A loopback address serves only pods with hostNetwork.
     var server = dns.settings().filter(own -> !own.address().getAddress().isLoopbackAddress())
         .map(own -> new SelfTestSettings.Dns(own.address(), own.domain(), DatagramChannel::open));
     var settings = new SelfTestSettings(PodNetwork.configuration(podNetwork.directories().configurations()),
         podNetwork.addressStores(), FAILURE_MARKER, server,
-        () -> scope(nodes.indexer().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
+        () -> scope(nodes.lister().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
         SelfTestSettings.Timing.DEFAULT, Tools.HERE);
     var start = new SelfTest.Start(network, dns.listening(), decided);
     return SelfTest.start(settings, start, readiness, ForwardClock.SYSTEM, new SecureRandom());
   }
 
   /** Leaves out what other programs provide. */
-  static Scope scope(Optional<? extends JsonNode> node, boolean dnsIsReplaced) {
+  static Scope scope(Optional<Node> node, boolean dnsIsReplaced) {
     var cluster = node.map(ClusterNetwork::of).orElse(ClusterNetwork.DEFAULT);
     var checks = EnumSet.allOf(Check.class);
     checks.removeIf(check -> cluster.mode() == ClusterNetwork.Mode.NONE || switch (check) {

@@ -1,10 +1,10 @@
 package dev.keelson.agent.program;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.pod.lifecycle.Reports;
 import dev.keelson.agent.runtime.PodShutdown;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param stored the node's object as the API has it
  */
-record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supplier<Optional<ObjectNode>> stored) {
+record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supplier<Optional<Node>> stored) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeShutdown.class);
   private static final Duration POLL = Duration.ofMillis(50);
   /** Short, because the API servers may be shutting down too. */
@@ -42,7 +42,6 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supp
   }
 
   private boolean isReadyInApi() {
-    return stored.get().stream().flatMap(node -> node.at("/status/conditions").valueStream())
-        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
+    return stored.get().filter(node -> node.status().isTrue("Ready")).isPresent();
   }
 }

@@ -1,6 +1,5 @@
 package dev.keelson.agent.program;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.runtime.containerd.DropIns;
 import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
 import dev.keelson.agent.runtime.gc.ImageDisk;
@@ -8,6 +7,7 @@ import dev.keelson.agent.runtime.gc.ImageLifetime;
 import dev.keelson.agent.runtime.gc.LogRotation;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.serving.flag.DurationConverter;
@@ -105,12 +105,12 @@ public final class RuntimeOptions {
   }
 
   /** Adds the values to the {@code kubeletconfig} of {@code /configz}. */
-  void describe(ObjectNode configuration) {
-    configuration.put("seccompDefault", seccompDefault).put("imagePullCredentialsVerificationPolicy", verification)
-        .put("imageGCHighThresholdPercent", imageHigh).put("imageGCLowThresholdPercent", imageLow)
-        .put("imageMinimumGCAge", GoDuration.format(imageAgeMin))
-        .put("imageMaximumGCAge", GoDuration.format(imageAgeMax))
-        .put("containerLogMaxSize", logSize).put("containerLogMaxFiles", logFiles);
+  void describe(KubeletConfiguration configuration) {
+    configuration.setSeccompDefault(seccompDefault).setImagePullCredentialsVerificationPolicy(verification)
+        .setImageGCHighThresholdPercent(imageHigh).setImageGCLowThresholdPercent(imageLow)
+        .setImageMinimumGCAge(GoDuration.format(imageAgeMin))
+        .setImageMaximumGCAge(GoDuration.format(imageAgeMax))
+        .setContainerLogMaxSize(logSize).setContainerLogMaxFiles(logFiles);
   }
 
   static final class VerificationPolicy implements ITypeConverter<String> {

@@ -7,6 +7,7 @@ import dev.keelson.agent.node.join.ServingCertificate;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,14 +40,12 @@ final class ServingIdentity {
   }
 
   ObjectNode configuration(CgroupDriver driver) {
-    var configuration = JsonNodeFactory.instance.objectNode();
-    configuration.putObject("kubeletconfig").put("port", settings.port()).put("maxPods", settings.limits().podsMax())
-        .put("clusterDomain", settings.cluster().domain()).putArray("clusterDNS").add(settings.cluster().dns());
-    var kubelet = configuration.withObjectProperty("kubeletconfig");
+    var kubelet = KubeletConfiguration.empty().setPort(settings.port()).setMaxPods(settings.limits().podsMax())
+        .setClusterDomain(settings.cluster().domain()).setClusterDNS(List.of(settings.cluster().dns()));
     settings.limits().eviction().describe(kubelet);
-    settings.cgroups().describe(kubelet.put("cgroupDriver", driver.toString()));
-    settings.taints().forEach(taint -> kubelet.withArrayProperty("registerWithTaints").add(taint.json()));
-    settings.containers().options().describe(configuration.withObjectProperty("kubeletconfig"));
-    return configuration;
+    settings.cgroups().describe(kubelet.setCgroupDriver(driver.toString()));
+    settings.taints().forEach(taint -> kubelet.editRegisterWithTaints().add(taint.toTaint()));
+    settings.containers().options().describe(kubelet);
+    return JsonNodeFactory.instance.objectNode().set("kubeletconfig", kubelet.json());
   }
 }

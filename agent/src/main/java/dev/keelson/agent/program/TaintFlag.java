@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.node.Taint;
+import dev.keelson.agent.node.InitialTaint;
 import dev.keelson.base.GoQuote;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.value.Labels;
@@ -20,8 +20,8 @@ final class TaintFlag {
   private List<String> texts = List.of();
 
   /** Throws a {@link UserError} that begins with the flag. */
-  List<Taint> parse() {
-    var taints = new ArrayList<Taint>();
+  List<InitialTaint> parse() {
+    var taints = new ArrayList<InitialTaint>();
     for (var text : texts.stream().filter(each -> !each.isEmpty()).toList()) {
       var taint = parse(text);
       if (taints.stream().anyMatch(other -> other.key().equals(taint.key()) && other.effect().equals(taint.effect()))) {
@@ -32,12 +32,12 @@ final class TaintFlag {
     return List.copyOf(taints);
   }
 
-  private static Taint parse(String text) {
+  private static InitialTaint parse(String text) {
     var parts = TAINT.matcher(text);
     if (!parts.matches()) {
       throw invalid(text, "write KEY=VALUE:EFFECT or KEY:EFFECT, for example dedicated=db:NoSchedule");
     }
-    var taint = new Taint(parts.group(1), parts.group(2) == null ? "" : parts.group(2), parts.group(3));
+    var taint = new InitialTaint(parts.group(1), parts.group(2) == null ? "" : parts.group(2), parts.group(3));
     if (!EFFECTS.contains(taint.effect())) {
       throw invalid(text, "the effect must be one of " + String.join(", ", EFFECTS));
     }

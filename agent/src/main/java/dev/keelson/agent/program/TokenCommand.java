@@ -3,7 +3,6 @@ package dev.keelson.agent.program;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
@@ -15,6 +14,7 @@ import dev.keelson.orchestrator.client.join.ServerUrls;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.serving.flag.DurationConverter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,9 +122,9 @@ public final class TokenCommand implements Callable<Integer> {
 
   private JoinToken nodeToken(RestClient client, Path file, String url) throws IOException {
     // A controller publishes the CA a moment after the first start.
-    var published = client.find(ResourceTypes.CONFIG_MAPS, ROOT_CA);
+    var published = client.find(ConfigMap.TYPE, ROOT_CA);
     var authorities = published.isEmpty() ? Kubeconfig.authorities(file)
-        : Certificates.parse(published.get().path("data").path("ca.crt").asText(), ROOT_CA.name());
+        : Certificates.parse(published.get().data().getOrZero("ca.crt"), ROOT_CA.name());
     if (authorities.isEmpty()) {
       throw new UserError("the cluster has not published its CA in the ConfigMap " + ROOT_CA.name()
           + ": check that its controllers are running");

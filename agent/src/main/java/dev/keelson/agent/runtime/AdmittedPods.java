@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -74,11 +74,11 @@ final class AdmittedPods {
   }
 
   /** Admits a new size, or says why not. A critical pod preempts others for it. */
-  Optional<PendingResize> resize(RuntimePod pod, ObjectNode resized) {
+  Optional<PendingResize> resize(RuntimePod pod, Pod resized) {
     taken.removeIf(AdmittedPods::isOver);
     var others = taken.stream().filter(other -> !other.equals(pod)).map(RuntimePod::pod).toList();
     var refused = podAdmission.resizeRefusal(others, pod.pod(), resized);
-    var chosen = refused.isPresent() ? podAdmission.victims(others, resized) : List.<ObjectNode>of();
+    var chosen = refused.isPresent() ? podAdmission.victims(others, resized) : List.<Pod>of();
     taken.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
     return chosen.isEmpty() ? refused : Optional.empty();
   }

@@ -1,14 +1,13 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
-import dev.keelson.agent.pod.ContainerState;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
+import dev.keelson.agent.pod.RunState;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerSpec;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.RuntimeContainer.Inactive;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
@@ -16,6 +15,7 @@ import dev.keelson.agent.runtime.RuntimeContainer.Starting;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,11 +50,11 @@ final class ContainerActions {
       pod.takeFound(container.name());
     }
     runs(pod, new Running(container.spec(), id, before.attempt(id), new PreStopHook()), switch (container.state()) {
-      case ContainerState.Live live -> live.startedAt();
-      case ContainerState.Halting halting -> halting.was().startedAt();
-      case ContainerState.Idle _, ContainerState.Fetching _, ContainerState.FetchFailed _,
-          ContainerState.FetchDelayed _, ContainerState.Creating _, ContainerState.CreateFailed _,
-          ContainerState.Crashed _, ContainerState.Done _ -> signalSender.now();
+      case RunState.Live live -> live.startedAt();
+      case RunState.Halting halting -> halting.was().startedAt();
+      case RunState.Idle _, RunState.Fetching _, RunState.FetchFailed _,
+          RunState.FetchDelayed _, RunState.Creating _, RunState.CreateFailed _,
+          RunState.Crashed _, RunState.Done _ -> signalSender.now();
     });
     reportImage(pod, container.name(), id);
   }
@@ -68,7 +68,7 @@ final class ContainerActions {
   void begin(RuntimePod pod, ContainerSpec container, int attempt) {
     var object = pod.pod();
     var name = container.name();
-    var target = pod.running(container.json().path("targetContainerName").asText("")).map(Running::id);
+    var target = pod.running(container.target()).map(Running::id);
     var found = pod.takeFound(name);
     int logAttempt = found.map(before::attempt).orElse(attempt); // the status of a found container may be out of date
     found.ifPresent(_ -> pod.put(name, new Inactive(logAttempt)));
@@ -78,8 +78,8 @@ final class ContainerActions {
       try {
         var sandbox = pod.taskState.sandbox.orElseThrow(
             () -> new ContainerWork.StartFailure("CreateContainerError", "the pod's sandbox no longer exists"));
-        var begun = found.isPresent() ? containers.found(container.json(), found.get())
-            : containers.begin(object, container.json(), attempt, sandbox, target, id -> signalSender.then(pod,
+        var begun = found.isPresent() ? containers.found(container.definition(), found.get())
+            : containers.begin(object, container.definition(), attempt, sandbox, target, id -> signalSender.then(pod,
                 () -> starts(pod, new Starting(container, id, attempt, preStop, Optional.empty()))));
         var running = new Running(container, begun.id(), logAttempt, preStop);
         if (begun.hookFailure().isPresent()) {
@@ -109,17 +109,17 @@ final class ContainerActions {
   }
 
   /** Stops it like any other container, as kubelet does: with its preStop hook and its grace period. Blocks. */
-  private void failedHook(RuntimePod pod, ObjectNode object, Running running, ContainerWork.Started begun,
+  private void failedHook(RuntimePod pod, Pod object, Running running, ContainerWork.Started begun,
       String address) throws CriFailure, InterruptedException {
     var container = running.spec();
-    var grace = PodSpec.of(object).grace();
+    var grace = RunSpec.of(object).grace();
     if (running.preStop().claim() instanceof PreStopHook.Pending) {
-      containers.halt(object, container.json(), begun.id(), address, grace, stops.warning(pod, container));
+      containers.halt(object, container.definition(), begun.id(), address, grace, stops.warning(pod, container));
     } else {
       containers.end(begun.id(), grace);
     }
     var failed = new Signal.PostStartFailed(container.name(), begun.hookFailure().orElseThrow(), begun.instance(),
-        containers.collect(object, container.json(), begun.id()));
+        containers.collect(object, container.definition(), begun.id()));
     signalSender.then(pod, () -> {
       pod.deactivate(container.name());
       signalSender.handle(pod, failed);
@@ -129,7 +129,7 @@ final class ContainerActions {
   private void starts(RuntimePod pod, Starting starting) {
     var container = starting.spec();
     pod.put(container.name(), starting);
-    if (container.json().path("lifecycle").has("postStart")) {
+    if (container.definition().lifecycle().hasPostStart()) {
       signalSender.handle(pod, new Signal.PostStartBegan(container.name()));
     }
     stops.follow(pod);
@@ -190,9 +190,9 @@ final class ContainerActions {
   }
 
   /** Finds out whether a container has exited, and how. Blocks. */
-  private void checkExit(RuntimePod pod, ObjectNode object, Running running) {
+  private void checkExit(RuntimePod pod, Pod object, Running running) {
     try {
-      containers.ended(object, running.spec().json(), running.id()).ifPresent(
+      containers.ended(object, running.spec().definition(), running.id()).ifPresent(
           end -> signalSender.then(pod, () -> ended(pod, running.spec().name(), running.id(), end)));
     } catch (CriFailure unknown) {
       // The next periodic check asks again.

@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodMachine;
 import dev.keelson.agent.pod.hook.HookFailure;
 import dev.keelson.agent.pod.probe.Prober;
@@ -10,6 +9,7 @@ import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class ContainerStops {
       try {
         switch (hook) {
           case PreStopHook.Pending _ ->
-              containers.halt(object, container.spec().json(), id, address, time, warning(pod, container.spec()));
+              containers.halt(object, container.spec().definition(), id, address, time, warning(pod, container.spec()));
           case PreStopHook.Early(var finished) -> containers.endAfter(finished, id, time);
           case PreStopHook.Claimed _ -> containers.end(id, grace);
         }
@@ -82,8 +82,8 @@ final class ContainerStops {
   }
 
   /** Only a pod that asks for no grace period at all does without its hooks. */
-  private static Duration withTimeForHook(ObjectNode pod, Duration grace) {
-    boolean wantsNone = pod.path("spec").path("terminationGracePeriodSeconds").asLong(1) == 0;
+  private static Duration withTimeForHook(Pod pod, Duration grace) {
+    boolean wantsNone = pod.spec().terminationGracePeriodSeconds().orElse(1) == 0;
     return wantsNone || grace.compareTo(GRACE_FORCED) > 0 ? grace : GRACE_FORCED;
   }
 
@@ -129,7 +129,7 @@ final class ContainerStops {
     var id = running.id();
     var address = pod.run().address();
     var grace = withTimeForHook(object, Duration.between(signalSender.now(), killAt));
-    threads.start(() -> containers.preStop(object, container.json(), id, address, grace, warning(pod, container)),
+    threads.start(() -> containers.preStop(object, container.definition(), id, address, grace, warning(pod, container)),
         finished::countDown);
   }
 

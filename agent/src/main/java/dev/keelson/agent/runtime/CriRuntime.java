@@ -1,7 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.device.plugin.DeviceHealth;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.pod.Action;
@@ -24,7 +22,8 @@ import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.image.ImageWork;
 import dev.keelson.agent.runtime.image.PullCredentials;
 import dev.keelson.agent.runtime.image.Pulls;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -79,8 +78,8 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   }
 
   @Override
-  public Optional<RuntimePod> track(ObjectNode object, PodRun run) {
-    var uid = Metadata.uid(object);
+  public Optional<RuntimePod> track(Pod object, PodRun run) {
+    var uid = object.uid();
     var tasks = clearing.getOrDefault(uid, new PodTasks(threads, podDependencies.metrics()));
     if (!awaited.remove(uid)) {
       var pod = new RuntimePod(object, run, tasks, new Absent(), 0);
@@ -100,7 +99,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   }
 
   @Override
-  public void addDeviceHealth(RuntimePod pod, ObjectNode status, JsonNode reported) {
+  public void addDeviceHealth(RuntimePod pod, PodStatus status, PodStatus reported) {
     if (pod.run().hasEnded()) {
       DeviceHealth.keep(status, reported);
     } else {
@@ -148,7 +147,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   }
 
   @Override
-  public Optional<PendingResize> admitResize(RuntimePod pod, ObjectNode resized) {
+  public Optional<PendingResize> admitResize(RuntimePod pod, Pod resized) {
     return admittedPods.resize(pod, resized);
   }
 
@@ -197,7 +196,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   }
 
   @Override
-  public void failed(ObjectNode pod, RuntimeException cause) {
+  public void failed(Pod pod, RuntimeException cause) {
     signalSender.warn(pod, "FailedSync", "Error syncing pod: " + cause);
   }
 

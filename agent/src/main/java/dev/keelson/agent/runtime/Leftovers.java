@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.config.Labels;
 import dev.keelson.agent.runtime.container.ContainerWork;
@@ -14,6 +13,11 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.PodSandbox;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.types.core.v1.LifecycleHandler;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.view.ListView;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -87,10 +91,9 @@ final class Leftovers {
 
   private void stopWithHook(PodSandbox sandbox, String id) throws CriFailure, InterruptedException {
     var metadata = sandbox.getMetadata();
-    var pod = JSON.createObjectNode();
-    pod.putObject("metadata").put("name", metadata.getName()).put("namespace", metadata.getNamespace())
-        .put("uid", metadata.getUid());
-    ObjectNode container;
+    var pod = Pod.empty();
+    pod.editMetadata().setName(metadata.getName()).setNamespace(metadata.getNamespace()).setUid(metadata.getUid());
+    Container container;
     String address;
     try {
       container = specification(id);
@@ -105,13 +108,14 @@ final class Leftovers {
   }
 
   /** As much of the container's specification as its preStop hook needs. */
-  private ObjectNode specification(String id) throws JsonProcessingException {
+  private Container specification(String id) throws JsonProcessingException {
     var container = requireNonNull(before.containerById().get(id));
-    var specification = JSON.createObjectNode().put("name", container.getMetadata().getName());
+    var specification = Container.empty().setName(container.getMetadata().getName());
     if (container.containsAnnotations(Labels.PRE_STOP)) {
       var hook = JSON.readTree(container.getAnnotationsOrThrow(Labels.PRE_STOP));
-      specification.putObject("lifecycle").set("preStop", hook);
-      specification.set("ports", JSON.readTree(container.getAnnotationsOrDefault(Labels.PORTS, "[]")));
+      var ports = JSON.readTree(container.getAnnotationsOrDefault(Labels.PORTS, "[]"));
+      specification.editLifecycle().setPreStop(LifecycleHandler.of(hook));
+      specification.setPorts(new ListView<>(ports, ContainerPort.VALUES));
     }
     return specification;
   }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.resize.PendingResize;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,15 +15,15 @@ public interface PodAdmission {
    *
    * @param running the others, which have been taken and have not ended
    */
-  Optional<Signal.PodRejected> refusal(Collection<ObjectNode> running, ObjectNode pod);
+  Optional<Signal.PodRejected> refusal(Collection<Pod> running, Pod pod);
 
   /** Those of {@code running} that are stopped to make room for the pod, if it is accepted without them. */
-  default List<ObjectNode> victims(Collection<ObjectNode> running, ObjectNode pod) {
+  default List<Pod> victims(Collection<Pod> running, Pod pod) {
     return List.of();
   }
 
   /** Why a pod that has been taken cannot have the size of {@code resized}, if it cannot. */
-  default Optional<PendingResize> resizeRefusal(Collection<ObjectNode> running, ObjectNode pod, ObjectNode resized) {
+  default Optional<PendingResize> resizeRefusal(Collection<Pod> running, Pod pod, Pod resized) {
     return refusal(running, resized).map(refused -> PendingResize.deferred(refused.message()));
   }
 }

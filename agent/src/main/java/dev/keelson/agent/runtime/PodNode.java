@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.lifecycle.Loop;
@@ -13,6 +12,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class PodNode implements AutoCloseable {
   }
 
   /** Called by an informer. */
-  public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     loop.post(() -> lifecycle.podChanged(before, after));
   }
 
@@ -110,7 +110,7 @@ public final class PodNode implements AutoCloseable {
   }
 
   /** The pods that have not terminated, without their current status. Blocks. */
-  public List<ObjectNode> activePods() {
+  public List<Pod> activePods() {
     return ask(pods -> pods.pods().stream().filter(pod -> !pod.run().hasEnded()).map(RuntimePod::pod).toList());
   }
 

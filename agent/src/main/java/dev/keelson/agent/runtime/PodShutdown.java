@@ -1,10 +1,10 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ public record PodShutdown(PodNode node, Cri cri) {
   public static final Duration REMOVAL_MAX = Duration.ofSeconds(15);
 
   /** Stops the selected pods at the same time. Returns when they have stopped, or their time is over. */
-  public void stop(Predicate<JsonNode> selected, Duration graceMax) throws InterruptedException {
+  public void stop(Predicate<Pod> selected, Duration graceMax) throws InterruptedException {
     var signalled = new HashSet<String>();
     for (var left = graceMax; ; left = left.minus(POLL)) {
       // An agent that has just started may still be learning of its pods.

@@ -1,12 +1,11 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.container.ResizeWork;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +41,7 @@ final class ResizeActions {
     });
   }
 
-  private ResizeResult attempt(ObjectNode pod, Map<String, String> ids) {
+  private ResizeResult attempt(Pod pod, Map<String, String> ids) {
     try {
       return work.resize(pod, ids);
     } catch (RuntimeException broken) {
@@ -63,7 +62,7 @@ final class ResizeActions {
           work.widen(object);
         }
       } catch (IOException failed) {
-        LOG.atWarn().addKeyValue("pod", Metadata.uid(object))
+        LOG.atWarn().addKeyValue("pod", object.uid())
             .log("Failed to raise the limits of the pod's cgroup; will retry: {}", failed.toString());
       }
     });
@@ -82,7 +81,7 @@ final class ResizeActions {
     }
   }
 
-  private void verify(RuntimePod pod, ObjectNode believed, String name, String id) {
+  private void verify(RuntimePod pod, Pod believed, String name, String id) {
     try {
       if (work.differs(believed, name, id)) {
         signalSender.then(pod, () -> {

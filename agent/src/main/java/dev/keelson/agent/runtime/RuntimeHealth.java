@@ -1,8 +1,8 @@
 package dev.keelson.agent.runtime;
 
+import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeImage;
-import dev.keelson.agent.node.NodeRuntimeHandler;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.node.readiness.Worker;
@@ -38,7 +38,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private Runnable changed = () -> { };
   private volatile List<String> problems = List.of("container runtime status check may not have completed yet");
   private volatile List<NodeImage> images = List.of();
-  private volatile List<NodeRuntimeHandler> handlers = List.of();
+  private volatile List<HandlerFeatures> handlers = List.of();
   private volatile Optional<Boolean> groupsPolicy = Optional.empty();
   /** Those that have been logged. */
   private List<String> warnings = List.of();
@@ -123,7 +123,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   }
 
   @Override
-  public List<NodeRuntimeHandler> runtimeHandlers() {
+  public List<HandlerFeatures> runtimeHandlers() {
     return handlers;
   }
 

@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.lifecycle.TrackedPod;
@@ -11,6 +10,7 @@ import dev.keelson.agent.runtime.RuntimeContainer.Starting;
 import dev.keelson.agent.runtime.SandboxState.Absent;
 import dev.keelson.agent.runtime.SandboxState.Present;
 import dev.keelson.agent.runtime.container.Sandbox;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class RuntimePod extends TrackedPod {
   }
 
   /** @param sandboxAttempts how many sandboxes the pod has had */
-  RuntimePod(ObjectNode pod, PodRun run, PodTasks tasks, SandboxState sandbox, int sandboxAttempts) {
+  RuntimePod(Pod pod, PodRun run, PodTasks tasks, SandboxState sandbox, int sandboxAttempts) {
     super(pod, run);
     this.tasks = tasks;
     this.sandbox = sandbox;

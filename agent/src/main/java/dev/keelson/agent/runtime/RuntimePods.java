@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.config.ContainerRequest;
@@ -9,7 +8,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.ContainerState;
 import dev.keelson.agent.server.NodePods;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,12 +31,12 @@ public final class RuntimePods implements NodePods {
   @Override
   public Optional<NodePod> pod(String namespace, String name) {
     return node.ask(lifecycle -> lifecycle.pods().stream()
-        .filter(pod -> Metadata.namespace(pod.pod()).equals(namespace) && Metadata.name(pod.pod()).equals(name))
+        .filter(pod -> pod.pod().namespace().equals(namespace) && pod.pod().name().equals(name))
         .findFirst().map(pod -> new NodePod(pod.current(), pod.sandboxId().orElse(""), containers(pod))));
   }
 
   @Override
-  public List<ObjectNode> pods() {
+  public List<Pod> pods() {
     return node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::current).toList());
   }
 
@@ -68,6 +67,6 @@ public final class RuntimePods implements NodePods {
     int attempt = pod.container(name).map(RuntimeContainer::attempt).orElse(container.restarts());
     var previous = Optional.of(logs.resolve(ContainerRequest.log(name, attempt - 1))).filter(Files::exists);
     return new PodContainer(id, pod.active(name).isPresent(), logs.resolve(ContainerRequest.log(name, attempt)),
-        previous, container.spec().json().path("tty").asBoolean(false));
+        previous, container.spec().definition().tty());
   }
 }

@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.lifecycle.Loop;
@@ -8,6 +7,7 @@ import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,7 +72,7 @@ final class SignalSender {
     warn(pod.pod(), reason, message);
   }
 
-  void warn(ObjectNode pod, String reason, String message) {
+  void warn(Pod pod, String reason, String message) {
     events.record(pod, EventType.WARNING, reason, message);
   }
 

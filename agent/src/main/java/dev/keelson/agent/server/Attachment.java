@@ -2,7 +2,6 @@ package dev.keelson.agent.server;
 
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
-import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -49,8 +48,8 @@ final class Attachment {
   }
 
   private boolean isYoung(ContainerReference containerReference) {
-    var since = containerReference.status().path("state").path("running").path("startedAt").asText("");
-    return !since.isEmpty() && clock.instant().isBefore(Times.parse(since).plus(YOUNG));
+    var since = containerReference.status().state().running().startedAt();
+    return since.isPresent() && clock.instant().isBefore(since.get().plus(YOUNG));
   }
 
   private static boolean hasSpoken(Path log) throws IOException {

@@ -4,9 +4,9 @@ import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.agent.server.log.LogOptions;
 import dev.keelson.agent.server.log.LogReader;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class ContainerLogsHandler {
       send(call, log, containerReference, options);
     } catch (IOException gone) {
       throw Refusals.badRequest("the log of container \"%s\" in pod \"%s\" cannot be read: %s"
-          .formatted(containerReference.container(), containerReference.podName(), gone));
+          .formatted(containerReference.container(), containerReference.pod().name(), gone));
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
@@ -56,8 +56,8 @@ final class ContainerLogsHandler {
   private boolean isRunning(ContainerReference then) {
     var id = then.newest().map(PodContainer::id).orElse("");
     var pod = then.pod();
-    return nodePods.pod(Metadata.namespace(pod), Metadata.name(pod))
-        .filter(now -> Metadata.uid(now.pod()).equals(Metadata.uid(pod)))
+    return nodePods.pod(pod.namespace(), pod.name())
+        .filter(now -> now.pod().uid().equals(pod.uid()))
         .map(NodePod::containers).map(containers -> containers.get(then.container()))
         .map(now -> now.id().equals(id) && now.running())
         .orElseGet(() -> nodePods.isRunning(id)); // A pod that was deleted by force writes until it has stopped.
@@ -71,28 +71,29 @@ final class ContainerLogsHandler {
   private static Path previous(ContainerReference containerReference) {
     var status = containerReference.status();
     var newest = containerReference.newest();
-    var path = status.path("state").has("waiting") && status.path("lastState").has("terminated")
+    var path = status.state().hasWaiting() && status.lastState().hasTerminated()
         ? newest.filter(one -> !one.running()).map(PodContainer::log)
         : newest.flatMap(PodContainer::previousLog);
     return path.orElseThrow(() -> Refusals.badRequest("previous terminated container \"%s\" in pod \"%s\" not found"
-        .formatted(containerReference.container(), containerReference.podName())));
+        .formatted(containerReference.container(), containerReference.pod().name())));
   }
 
   private static Refusal waiting(ContainerReference containerReference) {
     var status = containerReference.status();
-    boolean rejected = status.isMissingNode() && containerReference.pod().at("/status/phase").asText().equals("Failed");
-    if (rejected || status.path("state").has("terminated")) {
+    boolean rejected = !status.isPresent() && containerReference.pod().status().phase() == PodPhase.FAILED;
+    if (rejected || status.state().hasTerminated()) {
       return Refusals.badRequest("container \"%s\" in pod \"%s\" is %s".formatted(
-          containerReference.container(), containerReference.podName(), rejected ? "not available" : "terminated"));
+          containerReference.container(), containerReference.pod().name(), rejected ? "not available" : "terminated"));
     }
-    var reason = status.path("state").path("waiting").path("reason").asText("ContainerCreating");
+    var waiting = status.state().waiting();
+    var reason = waiting.hasReason() ? waiting.reason() : "ContainerCreating";
     var why = switch (reason) {
       case "ErrImagePull" -> "image can't be pulled";
       case "ImagePullBackOff" -> "trying and failing to pull image";
       default -> reason;
     };
     return Refusals.badRequest("container \"%s\" in pod \"%s\" is waiting to start: %s"
-        .formatted(containerReference.container(), containerReference.podName(), why));
+        .formatted(containerReference.container(), containerReference.pod().name(), why));
   }
 
   /** Streams the log to the client. */

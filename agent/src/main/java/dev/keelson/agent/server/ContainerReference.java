@@ -1,22 +1,17 @@
 package dev.keelson.agent.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Optional;
 
 /** A container that a request names. */
 record ContainerReference(NodePod nodePod, String container) {
-  private static final List<String> CONTAINERS = List.of("containers", "initContainers", "ephemeralContainers");
-  private static final List<String> STATUSES =
-      List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses");
-
   /** Finds {@code NAMESPACE/POD/CONTAINER}, or with the pod's uid before the container. */
   static ContainerReference of(NodePods nodePods, Route route) {
     var parts = route.rest();
@@ -25,7 +20,7 @@ record ContainerReference(NodePod nodePod, String container) {
     }
     var pod = pod(nodePods, parts.getFirst(), parts.get(1), parts.size() == 4 ? parts.get(2) : "");
     var container = parts.getLast();
-    if (CONTAINERS.stream().allMatch(kind -> named(pod.pod().path("spec").path(kind), container).isEmpty())) {
+    if (Containers.all(pod.pod().spec()).stream().noneMatch(each -> each.name().equals(container))) {
       throw missing("container \"%s\" not found in pod \"%s\"".formatted(container, parts.get(1)));
     }
     return new ContainerReference(pod, container);
@@ -34,21 +29,12 @@ record ContainerReference(NodePod nodePod, String container) {
   /** @param uid empty for whichever has that name */
   static NodePod pod(NodePods nodePods, String namespace, String name, String uid) {
     return nodePods.pod(namespace, name)
-        .filter(pod -> uid.isEmpty() || uid.equals(Metadata.uid(pod.pod())))
+        .filter(pod -> uid.isEmpty() || uid.equals(pod.pod().uid()))
         .orElseThrow(() -> missing("pod \"" + name + "\" does not exist"));
   }
 
   private static Refusal missing(String text) {
     return new Refusal(Reason.NOT_FOUND, text);
-  }
-
-  private static Optional<JsonNode> named(JsonNode list, String name) {
-    for (var one : list) {
-      if (one.path("name").asText().equals(name)) {
-        return Optional.of(one);
-      }
-    }
-    return Optional.empty();
   }
 
   /** The newest container of that name; empty when none ever ran. */
@@ -57,16 +43,13 @@ record ContainerReference(NodePod nodePod, String container) {
   }
 
   /** What the pod's status says of it. */
-  JsonNode status() {
-    return STATUSES.stream().flatMap(kind -> named(pod().path("status").path(kind), container).stream())
-        .findFirst().orElseGet(() -> pod().path("status").path("none"));
+  ContainerStatus status() {
+    var status = pod().status();
+    return status.containerStatuses().find(container).or(() -> status.initContainerStatuses().find(container))
+        .or(() -> status.ephemeralContainerStatuses().find(container)).orElse(ContainerStatus.ABSENT);
   }
 
-  ObjectNode pod() {
+  Pod pod() {
     return nodePod.pod();
-  }
-
-  String podName() {
-    return Metadata.name(pod());
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.server;
 
+import dev.keelson.orchestrator.types.core.v1.ContainerState;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
 import dev.keelson.serving.metrics.Registry;
@@ -12,7 +13,8 @@ import java.util.stream.Stream;
 
 /** {@code /metrics}: metrics of the agent itself, under kubelet's names. */
 final class NodeMetrics {
-  private static final List<String> STATES = List.of("running", "waiting", "terminated");
+  private static final List<String> STATES =
+      List.of(ContainerState.RUNNING_FIELD, ContainerState.WAITING_FIELD, ContainerState.TERMINATED_FIELD);
 
   private final NodePods nodePods;
   private final List<Family> own;
@@ -24,7 +26,7 @@ final class NodeMetrics {
     var families = new ArrayList<Family>();
     families.add(Family.info("kubelet_node_name", "The node's name. The count is always 1.", "node", () -> nodeName));
     families.add(Family.gauge("kubelet_running_pods", "Number of pods that have a running pod sandbox",
-        () -> PodLists.running(nodePods.pods()).path("items").size()));
+        () -> PodLists.running(nodePods.pods()).size()));
     families.add(Family.labelled("kubelet_running_containers", Kind.GAUGE, "Number of containers by their state",
         this::containers));
     this.own = List.copyOf(families);
@@ -33,8 +35,8 @@ final class NodeMetrics {
   private Map<Map<String, String>, Double> containers() {
     var counts = new LinkedHashMap<Map<String, String>, Double>();
     for (var pod : nodePods.pods()) {
-      for (var status : pod.path("status").path("containerStatuses")) {
-        STATES.stream().filter(status.path("state")::has)
+      for (var status : pod.status().containerStatuses()) {
+        STATES.stream().filter(status.state().json()::has)
             .forEach(state -> counts.merge(Map.of("container_state", state), 1.0, Double::sum));
       }
     }

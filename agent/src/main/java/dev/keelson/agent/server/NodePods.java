@@ -1,6 +1,6 @@
 package dev.keelson.agent.server;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ public interface NodePods {
   boolean isRunning(String containerId);
 
   /** All of them, with their status. */
-  List<ObjectNode> pods();
+  List<Pod> pods();
 
   /**
    * A pod.
@@ -23,7 +23,7 @@ public interface NodePods {
    * @param sandboxId empty while there is none
    * @param containers by name, the newest of each; those that never ran are missing
    */
-  record NodePod(ObjectNode pod, String sandboxId, Map<String, PodContainer> containers) {}
+  record NodePod(Pod pod, String sandboxId, Map<String, PodContainer> containers) {}
 
   /**
    * A container, running or not.

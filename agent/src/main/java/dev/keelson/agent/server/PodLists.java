@@ -1,62 +1,46 @@
 package dev.keelson.agent.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
-import java.util.HashSet;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes pods as a PodList. */
 final class PodLists {
-  private static final List<String> STATUSES =
-      List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses");
-
-  private static final List<String> CONTAINERS = List.of("containers", "initContainers", "ephemeralContainers");
-
   private PodLists() {}
 
-  static ObjectNode all(List<ObjectNode> pods) {
+  static ObjectNode all(List<Pod> pods) {
     var list = JsonNodeFactory.instance.objectNode().put("kind", "PodList").put("apiVersion", "v1");
     list.putObject("metadata");
-    list.putArray("items").addAll(pods);
+    list.putArray("items").addAll(pods.stream().map(Pod::json).toList());
     return list;
   }
 
   /** Those in which something runs, and of them only what a runtime knows. */
-  static ObjectNode running(List<ObjectNode> pods) {
-    return all(pods.stream().map(PodLists::running).filter(pod -> !pod.path("spec").path("containers").isEmpty())
-        .toList());
+  static List<Pod> running(List<Pod> pods) {
+    return pods.stream().map(PodLists::running).filter(pod -> !pod.spec().containers().isEmpty()).toList();
   }
 
-  private static ObjectNode running(ObjectNode pod) {
-    var names = runningContainers(pod);
-    var brief = JsonNodeFactory.instance.objectNode();
-    var metadata = brief.putObject("metadata");
-    List.of("name", "namespace", "uid").forEach(field -> metadata.put(field, Metadata.text(pod, field)));
-    var containers = brief.putObject("spec").putArray("containers");
-    for (var kind : CONTAINERS) {
-      for (var container : pod.path("spec").path(kind)) {
-        if (names.contains(container.path("name").asText())) {
-          containers.addObject().put("name", container.path("name").asText())
-              .put("image", container.path("image").asText()).putObject("resources");
-        }
-      }
-    }
-    brief.putObject("status");
-    return brief;
-  }
-
-  private static Set<String> runningContainers(JsonNode pod) {
-    var names = new HashSet<String>();
-    for (var kind : STATUSES) {
-      for (var status : pod.path("status").path(kind)) {
-        if (status.path("state").has("running")) {
-          names.add(status.path("name").asText());
-        }
-      }
-    }
-    return names;
+  private static Pod running(Pod pod) {
+    var status = pod.status();
+    var names = Stream.of(status.containerStatuses(), status.initContainerStatuses(),
+            status.ephemeralContainerStatuses()).flatMap(List::stream)
+        .filter(each -> each.state().hasRunning()).map(ContainerStatus::name).collect(Collectors.toSet());
+    var containers = new ArrayList<>(pod.spec().containers());
+    containers.addAll(pod.spec().initContainers());
+    pod.spec().ephemeralContainers().forEach(each -> containers.add(Container.of(each.json())));
+    var brief = Pod.empty();
+    brief.editMetadata().setName(pod.name()).setNamespace(pod.namespace()).setUid(pod.uid());
+    brief.editSpec().setContainers(containers.stream().filter(each -> names.contains(each.name()))
+        .map(each -> Container.empty().setName(each.name()).setImage(each.image())
+            .setResources(ResourceRequirements.empty())).toList());
+    return brief.setStatus(PodStatus.empty());
   }
 }

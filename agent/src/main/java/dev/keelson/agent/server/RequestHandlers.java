@@ -51,7 +51,7 @@ final class RequestHandlers {
     switch (route.page()) {
       case "healthz" -> reply(call, TEXT, "ok");
       case "pods" -> reply(call, JSON, PodLists.all(nodePods.pods()).toString());
-      case "runningpods" -> reply(call, JSON, PodLists.running(nodePods.pods()).toString());
+      case "runningpods" -> reply(call, JSON, PodLists.all(PodLists.running(nodePods.pods())).toString());
       case "containerLogs" -> logs.answer(call, route);
       case "exec" -> streams.exec(call, route);
       case "attach" -> streams.attach(call, route);

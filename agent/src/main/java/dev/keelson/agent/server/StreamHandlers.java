@@ -8,6 +8,7 @@ import dev.keelson.agent.server.stream.StreamProxy.Ends;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.serving.http.HttpCall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +53,9 @@ final class StreamHandlers {
     var id = running(ContainerReference.of(nodePods, route)).id();
     try {
       var result = Command.run(streams.exec(id, command, false, true, true, false));
-      boolean well = JSON.readTree(result.status()).path("status").asText().equals("Success");
-      var text = well ? result.output() : result.output() + JSON.readTree(result.status()).path("message").asText();
+      var status = Status.of(JSON.readTree(result.status()));
+      boolean well = status.status().equals("Success");
+      var text = well ? result.output() : result.output() + status.message();
       call.respond(well ? 200 : 500, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException refused) {
       throw new Refusal(Reason.UNKNOWN, String.valueOf(refused.getMessage()));

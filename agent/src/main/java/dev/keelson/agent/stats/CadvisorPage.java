@@ -22,9 +22,9 @@ final class CadvisorPage {
   private final Instant now;
   private final long processors;
   private final long memoryBytes;
-  private final List<PodStats> pods;
+  private final List<PodSample> pods;
 
-  private CadvisorPage(Instant now, long processors, long memoryBytes, List<PodStats> pods) {
+  private CadvisorPage(Instant now, long processors, long memoryBytes, List<PodSample> pods) {
     this.page = new MetricPage(now);
     this.now = now;
     this.processors = processors;
@@ -38,7 +38,7 @@ final class CadvisorPage {
    * @param groups of the node that are no pod's, by their path
    */
   static String write(
-      Instant now, long processors, long memoryBytes, Map<String, Usage> groups, List<PodStats> pods) {
+      Instant now, long processors, long memoryBytes, Map<String, Usage> groups, List<PodSample> pods) {
     var page = new CadvisorPage(now, processors, memoryBytes, pods);
     page.machine();
     page.usages(groups);
@@ -112,7 +112,7 @@ final class CadvisorPage {
     limit("container_spec_memory_limit_bytes", "Memory limit for the container.", ContainerResources::memoryLimitBytes);
   }
 
-  private void container(String name, String type, String help, ToDoubleFunction<ContainerStats> value) {
+  private void container(String name, String type, String help, ToDoubleFunction<ContainerSample> value) {
     page.family(name, type, help);
     for (var pod : pods) {
       pod.containers().forEach(container -> page.sample(value.applyAsDouble(container), labels(pod, container)));
@@ -147,10 +147,10 @@ final class CadvisorPage {
   }
 
   /** All containers of a pod have one network, which counts as its sandbox's. */
-  private void interfaces(String name, String help, ToLongFunction<NetworkStats> value) {
+  private void interfaces(String name, String help, ToLongFunction<InterfaceSample> value) {
     page.family(name, "counter", help);
     for (var pod : pods) {
-      var labels = pod.containers().stream().filter(ContainerStats::isSandbox).findFirst()
+      var labels = pod.containers().stream().filter(ContainerSample::isSandbox).findFirst()
           .map(sandbox -> labels(pod, sandbox))
           .orElseGet(() -> labels("", pod.group(), "", "", pod.namespace(), pod.name()));
       for (var reading : pod.interfaces()) {
@@ -159,7 +159,7 @@ final class CadvisorPage {
     }
   }
 
-  private static List<String> labels(PodStats pod, ContainerStats container) {
+  private static List<String> labels(PodSample pod, ContainerSample container) {
     return labels(container.name(), container.group(), container.image(), container.id(),
         pod.namespace(), pod.name());
   }

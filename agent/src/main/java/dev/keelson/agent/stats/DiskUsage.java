@@ -1,13 +1,12 @@
 package dev.keelson.agent.stats;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.runtime.gc.KeptContainer;
 import dev.keelson.agent.runtime.gc.RuntimeContents;
 import dev.keelson.agent.volume.Volumes;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,17 +29,17 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
   }
 
   /** The usage of each pod, in the same order. A part that cannot be measured counts as zero. */
-  public List<PodDiskUsage> written(List<ObjectNode> pods) {
+  public List<PodDiskUsage> written(List<Pod> pods) {
     return pods(pods, measure("writable layers", runtime::layers, Map.of()), Map.of());
   }
 
   /** The same for eviction, where a pod must not hide anything: it also walks the containers' files itself. */
-  public List<PodDiskUsage> verified(List<ObjectNode> pods, PodCgroups cgroups, Linux linux) {
+  public List<PodDiskUsage> verified(List<Pod> pods, PodCgroups cgroups, Linux linux) {
     var layers = new HashMap<String, Footprint>(measure("writable layers", runtime::layers, Map.of()));
     var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
     var sandboxes = new HashMap<String, Footprint>();
     for (var pod : pods) {
-      var uid = Metadata.uid(pod);
+      var uid = pod.uid();
       Set<String> ids = measure("pod " + uid, () -> cgroups.containerIds(pod), Set.of());
       for (var id : ids) {
         layers.merge(id, measure("container " + id, () -> files.layer(id), Footprint.NONE),
@@ -51,12 +50,11 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     return pods(pods, layers, sandboxes);
   }
 
-  private List<PodDiskUsage> pods(List<ObjectNode> pods, Map<String, Footprint> layers,
-      Map<String, Footprint> sandboxByUid) {
+  private List<PodDiskUsage> pods(List<Pod> pods, Map<String, Footprint> layers, Map<String, Footprint> sandboxByUid) {
     List<KeptContainer> containers = measure("containers", runtime::containers, List.of());
     var written = new ArrayList<PodDiskUsage>();
     for (var pod : pods) {
-      var uid = Metadata.uid(pod);
+      var uid = pod.uid();
       var own = containers.stream().filter(container -> container.podUid().equals(uid)).toList();
       written.add(new PodDiskUsage(measure("the containers of pod " + uid, () -> written(own, layers), Map.of()),
           measure("the directory of pod " + uid, () -> volumes.footprint(uid), Footprint.NONE)
@@ -110,7 +108,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
   }
 
   /** The eviction message if a volume of the pod exceeds its size limit. */
-  public Optional<String> excess(ObjectNode pod) throws IOException {
+  public Optional<String> excess(Pod pod) throws IOException {
     return volumes.excess(pod);
   }
 }

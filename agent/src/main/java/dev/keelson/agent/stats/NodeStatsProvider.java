@@ -1,10 +1,10 @@
 package dev.keelson.agent.stats;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.server.StatsProvider;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class NodeStatsProvider implements StatsProvider {
   private final Gauge gauge;
   private final PodCgroups cgroups;
   private final DiskUsage disk;
-  private final Supplier<Collection<ObjectNode>> pods;
+  private final Supplier<Collection<Pod>> pods;
   private final InstantSource clock;
   private final UsageHistory history;
   private final CpuRates rates;
@@ -44,7 +44,7 @@ public final class NodeStatsProvider implements StatsProvider {
    * @param pods the pods of this node, with their status
    */
   public NodeStatsProvider(About about, Gauge gauge, PodCgroups cgroups, DiskUsage disk,
-      Supplier<Collection<ObjectNode>> pods, UsageHistory history, InstantSource clock) {
+      Supplier<Collection<Pod>> pods, UsageHistory history, InstantSource clock) {
     this.about = about;
     this.gauge = gauge;
     this.cgroups = cgroups;
@@ -65,7 +65,7 @@ public final class NodeStatsProvider implements StatsProvider {
 
   /** A page that reads files. */
   private interface Page {
-    String write(Instant now, List<PodStats> pods) throws IOException;
+    String write(Instant now, List<PodSample> pods) throws IOException;
   }
 
   private String page(Page page) {
@@ -100,14 +100,14 @@ public final class NodeStatsProvider implements StatsProvider {
   @Override
   public String summary() {
     return page((now, readings) -> {
-      var objects = readings.stream().map(PodStats::pod).toList();
+      var objects = readings.stream().map(PodSample::pod).toList();
       var written = disk.written(objects);
       var writtenByUid = new HashMap<String, PodDiskUsage>();
       for (int i = 0; i < written.size(); i++) {
         writtenByUid.put(readings.get(i).uid(), written.get(i));
       }
-      var node = new NodeStats(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
-          NetworkStats.of(about.proc(), ProcessHandle.current().pid()), gauge.swap());
+      var node = new NodeSample(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
+          InterfaceSample.of(about.proc(), ProcessHandle.current().pid()), gauge.swap());
       rates.forgetOld(now);
       return new SummaryPage(rates, now, gauge.read())
           .write(node, readings, writtenByUid, disk.volumes().measured(objects));

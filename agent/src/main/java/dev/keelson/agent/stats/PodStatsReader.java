@@ -1,11 +1,11 @@
 package dev.keelson.agent.stats;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,75 +24,67 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
   private static final Logger LOG = LoggerFactory.getLogger(PodStatsReader.class);
 
   /** Skips pods that have no cgroup or cannot be read, for example because they terminate during the call. */
-  List<PodStats> read(Collection<ObjectNode> pods) {
-    var readings = new ArrayList<PodStats>();
+  List<PodSample> read(Collection<Pod> pods) {
+    var readings = new ArrayList<PodSample>();
     for (var pod : pods) {
       try {
         var usage = cgroups.usage(pod);
         if (usage.isPresent()) {
-          readings.add(new PodStats(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
+          readings.add(new PodSample(pod, cgroups.parent(pod), usage.get(), containers(pod), interfaces(pod)));
         }
       } catch (IOException | RuntimeException failed) {
-        LOG.atInfo().addKeyValue("pod", Metadata.uid(pod))
-            .log("Failed to read the pod's statistics: {}", failed.toString());
+        LOG.atInfo().addKeyValue("pod", pod.uid()).log("Failed to read the pod's statistics: {}", failed.toString());
       }
     }
     return readings;
   }
 
-  private List<ContainerStats> containers(ObjectNode pod) throws IOException {
-    var statuses = new TreeMap<String, JsonNode>();
-    for (var list : List.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")) {
-      pod.path("status").path(list).forEach(status -> statuses.put(id(status), status));
-    }
-    var readings = new ArrayList<ContainerStats>();
+  private List<ContainerSample> containers(Pod pod) throws IOException {
+    var statuses = new TreeMap<String, ContainerStatus>();
+    var status = pod.status();
+    Stream.of(status.initContainerStatuses(), status.containerStatuses(), status.ephemeralContainerStatuses())
+        .flatMap(List::stream).forEach(each -> statuses.put(id(each), each));
+    var readings = new ArrayList<ContainerSample>();
     for (var entry : cgroups.containerGroups(pod).entrySet()) {
       var usage = cgroups.usage(entry.getValue());
       if (usage.isPresent()) {
         readings.add(container(pod, entry.getKey(), entry.getValue(), usage.get(),
-            statuses.getOrDefault(entry.getKey(), MissingNode.getInstance())));
+            statuses.getOrDefault(entry.getKey(), ContainerStatus.ABSENT)));
       }
     }
     return readings;
   }
 
   /** Without the runtime's name: {@code containerd://0a1b…}. */
-  private static String id(JsonNode status) {
-    var id = status.path("containerID").asText();
+  private static String id(ContainerStatus status) {
+    var id = status.containerID();
     return id.substring(id.lastIndexOf('/') + 1);
   }
 
   /** The container without a status is the sandbox. */
-  private ContainerStats container(ObjectNode pod, String id, String group, Usage usage, JsonNode status)
+  private ContainerSample container(Pod pod, String id, String group, Usage usage, ContainerStatus status)
       throws IOException {
-    var name = status.path("name").asText(ContainerStats.SANDBOX);
-    var started = status.isMissingNode() ? pod.path("status").path("startTime")
-        : status.path("state").path("running").path("startedAt");
-    return new ContainerStats(name, id, group, status.path("image").asText(""), time(started), spec(pod, name),
+    var name = status.hasName() ? status.name() : ContainerSample.SANDBOX;
+    var started = status.isPresent() ? status.state().running().startedAtText() : pod.status().startTimeText();
+    return new ContainerSample(name, id, group, status.image(), time(started), spec(pod, name),
         usage, cgroups.transfers(group));
   }
 
-  private static JsonNode spec(ObjectNode pod, String name) {
-    for (var list : List.of("containers", "initContainers", "ephemeralContainers")) {
-      for (var container : pod.path("spec").path(list)) {
-        if (container.path("name").asText().equals(name)) {
-          return container;
-        }
-      }
-    }
-    return MissingNode.getInstance();
+  private static Container spec(Pod pod, String name) {
+    return Containers.all(pod.spec()).stream().filter(container -> container.name().equals(name)).findFirst()
+        .orElse(Container.ABSENT);
   }
 
-  static Instant time(JsonNode text) {
+  static Instant time(String text) {
     try {
-      return Times.parse(text.asText());
+      return Times.parse(text);
     } catch (InvalidValue _) {
       return Instant.EPOCH;
     }
   }
 
-  private List<NetworkStats> interfaces(ObjectNode pod) throws IOException {
-    return pod.path("spec").path("hostNetwork").asBoolean(false) ? List.of()
-        : cgroups.process(pod).map(process -> NetworkStats.of(proc, process)).orElse(List.of());
+  private List<InterfaceSample> interfaces(Pod pod) throws IOException {
+    return pod.spec().hostNetwork() ? List.of()
+        : cgroups.process(pod).map(process -> InterfaceSample.of(proc, process)).orElse(List.of());
   }
 }

@@ -10,15 +10,15 @@ final class ResourcePage {
 
   private final MetricPage page;
   private final Usage node;
-  private final List<PodStats> pods;
+  private final List<PodSample> pods;
 
-  private ResourcePage(Instant now, Usage node, List<PodStats> pods) {
+  private ResourcePage(Instant now, Usage node, List<PodSample> pods) {
     this.page = new MetricPage(now);
     this.node = node;
     this.pods = pods;
   }
 
-  static String write(Instant now, Usage node, long nodeSwapBytes, List<PodStats> pods) {
+  static String write(Instant now, Usage node, long nodeSwapBytes, List<PodSample> pods) {
     return new ResourcePage(now, node, pods).write(nodeSwapBytes);
   }
 
@@ -52,7 +52,7 @@ final class ResourcePage {
 
   /** One number of each container. */
   private interface Figure {
-    double of(ContainerStats container);
+    double of(ContainerSample container);
   }
 
   private void containers(String name, String type, String help, Figure figure) {
@@ -64,7 +64,7 @@ final class ResourcePage {
     }
   }
 
-  private static List<String> labels(PodStats pod) {
+  private static List<String> labels(PodSample pod) {
     return List.of("namespace", pod.namespace(), "pod", pod.name());
   }
 }

@@ -1,14 +1,24 @@
 package dev.keelson.agent.stats;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Stalls;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.volume.MeasuredVolume;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.stats.v1alpha1.CPUStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.ContainerStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.FsStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.IOStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.InterfaceStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.MemoryStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.NetworkStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.PSIData;
+import dev.keelson.orchestrator.types.stats.v1alpha1.PSIStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.PodStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.Summary;
+import dev.keelson.orchestrator.types.stats.v1alpha1.SwapStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.VolumeStats;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,49 +27,44 @@ import java.util.Map;
 final class SummaryPage {
   private final CpuRates rates;
   private final Instant now;
-  private final String time;
   private final Map<Resource, Capacity> capacities;
 
   SummaryPage(CpuRates rates, Instant now, Map<Resource, Capacity> capacities) {
     this.rates = rates;
     this.now = now;
-    this.time = Times.seconds(now);
     this.capacities = Map.copyOf(capacities);
   }
 
   /** The page, with what each pod has written and with its volumes, by its uid. */
-  String write(NodeStats node, List<PodStats> pods, Map<String, PodDiskUsage> writtenByUid,
+  String write(NodeSample node, List<PodSample> pods, Map<String, PodDiskUsage> writtenByUid,
       Map<String, List<MeasuredVolume>> volumesByUid) {
-    var page = JsonNodeFactory.instance.objectNode();
-    var about = page.putObject("node").put("nodeName", node.name()).put("startTime", Times.seconds(node.startedAt()));
-    about.set("cpu", cpu(CpuRates.NODE, node.usage(), node.startedAt()));
-    about.set("memory", memory(node.usage()).put("availableBytes", capacity(Resource.MEMORY).available()));
-    about.putObject("swap").put("time", time).put("swapAvailableBytes", node.swap().available())
-        .put("swapUsageBytes", node.swap().used());
-    addIo(about, node.usage());
-    about.set("network", network(node.interfaces()));
-    about.set("fs", disk(Resource.DISK));
-    about.putObject("runtime").set("imageFs", disk(Resource.IMAGE_DISK));
+    var page = Summary.empty();
+    var about = page.editNode().setNodeName(node.name()).setStartTime(node.startedAt())
+        .setCpu(cpu(CpuRates.NODE, node.usage(), node.startedAt()))
+        .setMemory(memory(node.usage()).setAvailableBytes(capacity(Resource.MEMORY).available()));
+    about.editSwap().setTime(now).setSwapAvailableBytes(node.swap().available()).setSwapUsageBytes(node.swap().used());
+    about.setIo(io(node.usage())).setNetwork(network(node.interfaces())).setFs(disk(Resource.DISK));
+    about.editRuntime().setImageFs(disk(Resource.IMAGE_DISK));
     var processes = capacity(Resource.PROCESSES);
-    about.putObject("rlimit").put("time", time).put("maxpid", processes.capacity()).put("curproc", processes.used());
-    var list = page.putArray("pods");
+    about.editRlimit().setTime(now).setMaxpid(processes.capacity()).setCurproc(processes.used());
+    var list = page.editPods();
     for (var pod : pods) {
       var entry = pod(pod, writtenByUid.getOrDefault(pod.uid(), PodDiskUsage.NOTHING));
       volumesByUid.getOrDefault(pod.uid(), List.of())
-          .forEach(volume -> entry.withArrayProperty("volume").add(volume(pod, volume)));
+          .forEach(volume -> entry.editVolume().add(volume(pod, volume)));
       list.add(entry);
     }
     return page.toString();
   }
 
-  private static ObjectNode volume(PodStats pod, MeasuredVolume volume) {
-    var about = JsonNodeFactory.instance.objectNode().put("time", Times.seconds(volume.stats().time()));
-    volume.stats().bytes().ifPresent(bytes -> about.put("availableBytes", bytes.available())
-        .put("capacityBytes", bytes.total()).put("usedBytes", bytes.used()));
-    volume.stats().inodes().ifPresent(inodes -> about.put("inodesFree", inodes.available())
-        .put("inodes", inodes.total()).put("inodesUsed", inodes.used()));
-    about.put("name", volume.name());
-    volume.claim().ifPresent(claim -> about.putObject("pvcRef").put("name", claim).put("namespace", pod.namespace()));
+  private static VolumeStats volume(PodSample pod, MeasuredVolume volume) {
+    var about = VolumeStats.empty().setTime(volume.stats().time());
+    volume.stats().bytes().ifPresent(bytes -> about.setAvailableBytes(bytes.available())
+        .setCapacityBytes(bytes.total()).setUsedBytes(bytes.used()));
+    volume.stats().inodes().ifPresent(inodes -> about.setInodesFree(inodes.available())
+        .setInodes(inodes.total()).setInodesUsed(inodes.used()));
+    about.setName(volume.name());
+    volume.claim().ifPresent(claim -> about.editPvcRef().setName(claim).setNamespace(pod.namespace()));
     return about;
   }
 
@@ -67,100 +72,87 @@ final class SummaryPage {
     return capacities.getOrDefault(resource, new Capacity(0, 0));
   }
 
-  private ObjectNode pod(PodStats pod, PodDiskUsage diskUsage) {
-    var started = PodStatsReader.time(pod.pod().path("status").path("startTime"));
-    var about = JsonNodeFactory.instance.objectNode();
-    about.putObject("podRef").put("name", pod.name()).put("namespace", pod.namespace()).put("uid", pod.uid());
-    about.put("startTime", Times.seconds(started));
-    var containers = about.putArray("containers");
-    pod.containers().stream().filter(container -> !container.isSandbox()).forEach(container -> {
-      var entry = containers.addObject().put("name", container.name())
-          .put("startTime", Times.seconds(container.startedAt()));
-      entry.set("cpu", cpu(container.id(), container.usage(), container.startedAt()));
-      entry.set("memory", memory(container.usage()));
-      entry.set("swap", swap(container.usage()));
-      addIo(entry, container.usage());
-      entry.set("rootfs", used(diskUsage.containers().getOrDefault(container.name(), Footprint.NONE)));
-    });
-    about.set("cpu", cpu(pod.uid(), pod.usage(), started));
-    about.set("memory", memory(pod.usage()));
-    about.set("swap", swap(pod.usage()));
-    addIo(about, pod.usage());
+  private PodStats pod(PodSample pod, PodDiskUsage diskUsage) {
+    var started = PodStatsReader.time(pod.pod().status().startTimeText());
+    var about = PodStats.empty();
+    about.editPodRef().setName(pod.name()).setNamespace(pod.namespace()).setUid(pod.uid());
+    about.setStartTime(started);
+    var containers = about.editContainers();
+    pod.containers().stream().filter(container -> !container.isSandbox()).forEach(container ->
+        containers.add(ContainerStats.empty().setName(container.name()).setStartTime(container.startedAt())
+            .setCpu(cpu(container.id(), container.usage(), container.startedAt()))
+            .setMemory(memory(container.usage())).setSwap(swap(container.usage())).setIo(io(container.usage()))
+            .setRootfs(used(diskUsage.containers().getOrDefault(container.name(), Footprint.NONE)))));
+    about.setCpu(cpu(pod.uid(), pod.usage(), started)).setMemory(memory(pod.usage())).setSwap(swap(pod.usage()))
+        .setIo(io(pod.usage()));
     if (!pod.interfaces().isEmpty()) {
-      about.set("network", network(pod.interfaces()));
+      about.setNetwork(network(pod.interfaces()));
     }
-    about.set("ephemeral-storage", used(diskUsage.total()));
-    about.putObject("process_stats").put("process_count", pod.usage().pids());
+    about.setEphemeralStorage(used(diskUsage.total()));
+    about.editProcessStats().setProcessCount(pod.usage().pids());
     return about;
   }
 
-  private ObjectNode cpu(String id, Usage usage, Instant since) {
-    return withStalls(usage, "cpu")
-        .put("usageNanoCores", rates.rate(id, usage.cpuNanos(), since, now))
-        .put("usageCoreNanoSeconds", usage.cpuNanos());
+  private CPUStats cpu(String id, Usage usage, Instant since) {
+    return CPUStats.empty().setTime(now).setPsi(stalls(usage, "cpu"))
+        .setUsageNanoCores(rates.rate(id, usage.cpuNanos(), since, now))
+        .setUsageCoreNanoSeconds(usage.cpuNanos());
   }
 
-  private ObjectNode memory(Usage usage) {
+  private MemoryStats memory(Usage usage) {
     var memory = usage.memory();
-    var about = withStalls(usage, "memory");
+    var about = MemoryStats.empty().setTime(now).setPsi(stalls(usage, "memory"));
     if (memory.limitBytes() > 0) {
-      about.put("availableBytes", Math.max(0, memory.limitBytes() - memory.workingSetBytes()));
+      about.setAvailableBytes(Math.max(0, memory.limitBytes() - memory.workingSetBytes()));
     }
-    return about.put("usageBytes", memory.usageBytes()).put("workingSetBytes", memory.workingSetBytes())
-        .put("rssBytes", memory.rssBytes()).put("pageFaults", memory.pageFaults())
-        .put("majorPageFaults", memory.majorPageFaults());
+    return about.setUsageBytes(memory.usageBytes()).setWorkingSetBytes(memory.workingSetBytes())
+        .setRssBytes(memory.rssBytes()).setPageFaults(memory.pageFaults())
+        .setMajorPageFaults(memory.majorPageFaults());
   }
 
-  private ObjectNode swap(Usage usage) {
-    return JsonNodeFactory.instance.objectNode().put("time", time).put("swapUsageBytes", usage.memory().swapBytes());
+  private SwapStats swap(Usage usage) {
+    return SwapStats.empty().setTime(now).setSwapUsageBytes(usage.memory().swapBytes());
   }
 
-  private void addIo(ObjectNode about, Usage usage) {
-    if (usage.stalls().containsKey("io")) {
-      about.set("io", withStalls(usage, "io"));
-    }
+  private IOStats io(Usage usage) {
+    var stalls = stalls(usage, "io");
+    return stalls.isPresent() ? IOStats.empty().setTime(now).setPsi(stalls) : IOStats.ABSENT;
   }
 
-  /** The beginning of a resource's statistics. */
-  private ObjectNode withStalls(Usage usage, String resource) {
-    var about = JsonNodeFactory.instance.objectNode().put("time", time);
+  private static PSIStats stalls(Usage usage, String resource) {
     var stalls = usage.stalls().get(resource);
-    if (stalls != null) {
-      about.putObject("psi").<ObjectNode>set("full", share(stalls.full())).set("some", share(stalls.some()));
-    }
-    return about;
+    return stalls == null ? PSIStats.ABSENT
+        : PSIStats.empty().setFull(share(stalls.full())).setSome(share(stalls.some()));
   }
 
   /** As in kubelet, the total is in the kernel's microseconds. */
-  private static ObjectNode share(Stalls.Share share) {
-    return JsonNodeFactory.instance.objectNode().put("total", share.totalMicros())
-        .put("avg10", share.avg10()).put("avg60", share.avg60()).put("avg300", share.avg300());
+  private static PSIData share(Stalls.Share share) {
+    return PSIData.empty().setTotal(share.totalMicros())
+        .setAvg10(share.avg10()).setAvg60(share.avg60()).setAvg300(share.avg300());
   }
 
   /** The first interface is the default one, because it leads outside. */
-  private ObjectNode network(List<NetworkStats> readings) {
-    var about = JsonNodeFactory.instance.objectNode().put("time", time);
-    readings.stream().limit(1).forEach(first -> describe(about, first));
-    var list = about.putArray("interfaces");
-    readings.forEach(reading -> describe(list.addObject(), reading));
-    return about;
+  private NetworkStats network(List<InterfaceSample> readings) {
+    var about = NetworkStats.empty().setTime(now);
+    readings.stream().limit(1).forEach(first -> describe(about.asInterfaceStats(), first));
+    return about.setInterfaces(readings.stream().map(reading -> describe(InterfaceStats.empty(), reading)).toList());
   }
 
-  private static void describe(ObjectNode about, NetworkStats reading) {
-    about.put("name", reading.name()).put("rxBytes", reading.received().bytes())
-        .put("rxErrors", reading.received().errors()).put("txBytes", reading.sent().bytes())
-        .put("txErrors", reading.sent().errors());
+  private static InterfaceStats describe(InterfaceStats about, InterfaceSample reading) {
+    return about.setName(reading.name()).setRxBytes(reading.received().bytes())
+        .setRxErrors(reading.received().errors()).setTxBytes(reading.sent().bytes())
+        .setTxErrors(reading.sent().errors());
   }
 
-  private ObjectNode disk(Resource resource) {
+  private FsStats disk(Resource resource) {
     var bytes = capacity(resource);
     var files = capacity(Resource.FILES);
-    return JsonNodeFactory.instance.objectNode().put("time", time).put("availableBytes", bytes.available())
-        .put("capacityBytes", bytes.capacity()).put("usedBytes", bytes.used()).put("inodesFree", files.available())
-        .put("inodes", files.capacity()).put("inodesUsed", files.used());
+    return FsStats.empty().setTime(now).setAvailableBytes(bytes.available())
+        .setCapacityBytes(bytes.capacity()).setUsedBytes(bytes.used()).setInodesFree(files.available())
+        .setInodes(files.capacity()).setInodesUsed(files.used());
   }
 
-  private ObjectNode used(Footprint footprint) {
-    return disk(Resource.DISK).put("usedBytes", footprint.bytes()).put("inodesUsed", footprint.files());
+  private FsStats used(Footprint footprint) {
+    return disk(Resource.DISK).setUsedBytes(footprint.bytes()).setInodesUsed(footprint.files());
   }
 }

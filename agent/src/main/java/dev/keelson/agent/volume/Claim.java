@@ -1,14 +1,19 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.mount.PodVolume;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.HostPathType;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +48,7 @@ final class Claim implements VolumeKind {
   }
 
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume)
+  public void prepare(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
     var link = link(directory, volume);
     if (Files.exists(link, LinkOption.NOFOLLOW_LINKS) || drivers.isReady(pod, volume)
@@ -59,15 +64,15 @@ final class Claim implements VolumeKind {
       drivers.request(directory, ofDriver.get(), true);
       return;
     }
-    if (!block && bound.path("spec").has(Nfs.KIND)) {
+    if (!block && bound.spec().hasNfs()) {
       nfs.prepareClaim(directory, pod, volume, bound);
       return;
     }
-    var data = block ? device(bound.path("spec")) : data(bound.path("spec"));
+    var data = block ? device(bound.spec()) : data(bound.spec());
     busy.lock(data);
     try {
-      if (!block && !bound.path("spec").has("hostPath")) { // as in kubelet, fsGroup does not apply to hostPath volumes
-        groups.apply(directory, pod, Metadata.name(bound), data, isReadOnly(volume));
+      if (!block && !bound.spec().hasHostPath()) { // as in kubelet, fsGroup does not apply to hostPath volumes
+        groups.apply(directory, pod, bound.name(), data, isReadOnly(volume));
       }
       Files.createDirectories(link.getParent());
       Files.createSymbolicLink(link, data);
@@ -78,7 +83,7 @@ final class Claim implements VolumeKind {
 
   /** A driver's volume may have been expanded, or may have to be published again. */
   @Override
-  public void refresh(PodDirectory directory, ObjectNode pod, JsonNode volume)
+  public void refresh(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
     if (drivers.isRequested(directory, volume)) {
       var claim = claim(pod, volume);
@@ -90,97 +95,94 @@ final class Claim implements VolumeKind {
   }
 
   /** A claim that the pod lists several times is published once, and writable if any of them is. */
-  private Optional<PodVolume> ofDriver(ObjectNode pod, JsonNode volume, ObjectNode claim, JsonNode bound) {
-    return CsiVolume.of(bound).map(csi -> PodVolume.claimed(pod, volume.path("name").asText(), csi, claim,
-        pod.at("/spec/volumes").valueStream().filter(other -> name(pod, other).equals(Metadata.name(claim)))
+  private Optional<PodVolume> ofDriver(Pod pod, Volume volume, PersistentVolumeClaim claim, PersistentVolume bound) {
+    return CsiVolume.of(bound).map(csi -> PodVolume.claimed(pod, volume.name(), csi, claim,
+        pod.spec().volumes().stream().filter(other -> name(pod, other).equals(claim.name()))
             .allMatch(this::isReadOnly)));
   }
 
   /** Returns whether it is a raw block volume. */
-  private static boolean checkMode(ObjectNode pod, JsonNode volume, JsonNode bound) throws ConfigFailure {
-    var mode = bound.path("spec").path("volumeMode").asText("Filesystem");
-    var wrong = mode.equals("Block") ? "volumeMounts" : "volumeDevices";
-    if (UsedVolumes.isIn(pod, wrong, volume)) {
-      throw new ConfigFailure(
-          "volume " + volume.path("name").asText() + " has volumeMode " + mode + ", but is specified in " + wrong);
+  private static boolean checkMode(Pod pod, Volume volume, PersistentVolume bound) throws ConfigFailure {
+    boolean block = bound.spec().volumeMode() == PersistentVolumeMode.BLOCK;
+    if (block ? UsedVolumes.isMounted(pod, volume) : UsedVolumes.isDevice(pod, volume)) {
+      var mode = bound.spec().hasVolumeMode() ? bound.spec().volumeModeText() : "Filesystem";
+      throw new ConfigFailure("volume " + volume.name() + " has volumeMode " + mode + ", but is specified in "
+          + (block ? "volumeMounts" : "volumeDevices"));
     }
-    return mode.equals("Block");
+    return block;
   }
 
   /** A pod may name its node without the scheduler. On another node, the same path has somebody else's data. */
-  private void checkNode(JsonNode volume) throws ConfigFailure, InterruptedException {
-    var required = volume.path("spec").path("nodeAffinity").path("required");
-    if (required.isObject() && objects.object(ResourceTypes.NODES, ObjectKey.of(node))
+  private void checkNode(PersistentVolume volume) throws ConfigFailure, InterruptedException {
+    var required = volume.spec().nodeAffinity().required();
+    if (required.isPresent() && objects.object(Node.TYPE, ObjectKey.of(node))
         .filter(found -> NodeSelector.matches(required, found)).isEmpty()) {
-      throw new ConfigFailure("the node affinity of persistentvolume \"" + Metadata.name(volume)
+      throw new ConfigFailure("the node affinity of persistentvolume \"" + volume.name()
           + "\" does not match node \"" + node + "\"");
     }
   }
 
-  static boolean isClaim(JsonNode volume) {
-    return volume.has("persistentVolumeClaim") || volume.has("ephemeral");
+  static boolean isClaim(Volume volume) {
+    return volume.hasPersistentVolumeClaim() || volume.hasEphemeral();
   }
 
   /** The name of the PersistentVolumeClaim behind a volume. */
-  static String name(ObjectNode pod, JsonNode volume) {
-    return volume.path("persistentVolumeClaim").path("claimName")
-        .asText(Metadata.name(pod) + "-" + volume.path("name").asText());
+  static String name(Pod pod, Volume volume) {
+    var source = volume.persistentVolumeClaim();
+    return source.hasClaimName() ? source.claimName() : pod.name() + "-" + volume.name();
   }
 
-  private ObjectNode claim(ObjectNode pod, JsonNode volume) throws ConfigFailure, InterruptedException {
+  private PersistentVolumeClaim claim(Pod pod, Volume volume) throws ConfigFailure, InterruptedException {
     var name = name(pod, volume);
-    var key = new ObjectKey(Metadata.namespace(pod), name);
-    var claim = objects.object(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, key)
+    var key = new ObjectKey(pod.namespace(), name);
+    var claim = objects.object(PersistentVolumeClaim.TYPE, key)
         .orElseThrow(() -> new ConfigFailure("persistentvolumeclaim \"" + name + "\" not found"));
-    var uid = Metadata.uid(pod);
-    if (volume.has("ephemeral") && claim.path("metadata").path("ownerReferences").valueStream()
-        .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").asText().equals(uid))) {
+    var uid = pod.uid();
+    if (volume.hasEphemeral() && claim.metadata().ownerReferences().stream()
+        .noneMatch(owner -> owner.controller().orElse(false) && owner.uid().equals(uid))) {
       throw new ConfigFailure("PVC " + key.namespace() + "/" + name + " was not created for pod " + key.namespace()
-          + "/" + Metadata.name(pod) + " (pod is not owner)");
+          + "/" + pod.name() + " (pod is not owner)");
     }
     return claim;
   }
 
-  private JsonNode persistentVolume(ObjectNode claim) throws ConfigFailure, InterruptedException {
-    var name = Metadata.name(claim);
-    var bound = claim.path("spec").path("volumeName").asText("");
-    if (bound.isEmpty() || !claim.path("status").path("phase").asText("").equals("Bound")) {
+  private PersistentVolume persistentVolume(PersistentVolumeClaim claim) throws ConfigFailure, InterruptedException {
+    var name = claim.name();
+    var bound = claim.spec().volumeName();
+    if (bound.isEmpty() || claim.status().phase() != PersistentVolumeClaimPhase.BOUND) {
       throw new ConfigFailure("persistentvolumeclaim \"" + name + "\" is not bound yet");
     }
-    var found = objects.object(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(bound))
+    var found = objects.object(PersistentVolume.TYPE, ObjectKey.of(bound))
         .orElseThrow(() -> new ConfigFailure("persistentvolume \"" + bound + "\" not found"));
-    if (!found.path("spec").path("claimRef").path("uid").asText().equals(Metadata.uid(claim))) {
+    if (!found.spec().claimRef().uid().equals(claim.uid())) {
       throw new ConfigFailure("persistentvolume \"" + bound + "\" is bound to a claim other than \"" + name + "\"");
     }
     return found;
   }
 
-  private static Path device(JsonNode spec) throws ConfigFailure, IOException {
-    if (!spec.has("local")) {
+  private static Path device(PersistentVolumeSpec spec) throws ConfigFailure, IOException {
+    if (!spec.hasLocal()) {
       throw new ConfigFailure("volumeMode Block requires a PersistentVolume of type csi or local");
     }
-    var path = Path.of(spec.path("local").path("path").asText());
-    HostPath.check(path, HostPath.BLOCK);
+    var path = Path.of(spec.local().path());
+    HostPath.check(path, HostPathType.BLOCK_DEVICE);
     return path;
   }
 
-  private static Path data(JsonNode spec) throws ConfigFailure, IOException {
-    if (spec.has("hostPath")) {
-      var path = Path.of(spec.path("hostPath").path("path").asText());
-      var type = spec.path("hostPath").path("type").asText("");
-      HostPath.check(path, type.isEmpty() ? HostPath.DIRECTORY_OR_CREATE : type);
-      return path;
+  private static Path data(PersistentVolumeSpec spec) throws ConfigFailure, IOException {
+    if (spec.hasHostPath()) {
+      return HostPath.check(spec.hostPath(), HostPathType.DIRECTORY_OR_CREATE);
     }
-    if (spec.has("local")) {
-      var path = Path.of(spec.path("local").path("path").asText());
-      HostPath.check(path, HostPath.DIRECTORY);
+    if (spec.hasLocal()) {
+      var path = Path.of(spec.local().path());
+      HostPath.check(path, HostPathType.DIRECTORY);
       return path;
     }
     throw Unsupported.kind(spec);
   }
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) throws IOException {
+  public Path place(PodDirectory directory, Volume volume) throws IOException {
     if (nfs.has(directory, volume)) {
       return nfs.place(directory, volume);
     }
@@ -188,12 +190,12 @@ final class Claim implements VolumeKind {
         : Files.readSymbolicLink(link(directory, volume));
   }
 
-  private static Path link(PodDirectory directory, JsonNode volume) {
-    return directory.volume(KIND, volume.path("name").asText());
+  private static Path link(PodDirectory directory, Volume volume) {
+    return directory.volume(KIND, volume.name());
   }
 
   @Override
-  public boolean isReadOnly(JsonNode volume) {
-    return volume.path("persistentVolumeClaim").path("readOnly").asBoolean(false);
+  public boolean isReadOnly(Volume volume) {
+    return volume.persistentVolumeClaim().readOnly();
   }
 }

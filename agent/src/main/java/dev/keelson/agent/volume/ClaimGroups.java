@@ -1,9 +1,9 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -18,8 +18,7 @@ import java.nio.file.Path;
  */
 record ClaimGroups(Path pods, EventRecorder events) {
   /** Must be called by one pod at a time for each volume, before that pod's link to the data is created. */
-  void apply(PodDirectory directory, ObjectNode pod, String volumeName, Path data, boolean readOnly)
-      throws IOException {
+  void apply(PodDirectory directory, Pod pod, String volumeName, Path data, boolean readOnly) throws IOException {
     var ownership = Ownership.of(pod);
     if (ownership.group().isEmpty()) {
       return;

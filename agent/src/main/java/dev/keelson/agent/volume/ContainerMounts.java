@@ -1,10 +1,12 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.Expansion;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.agent.volume.files.VersionedFiles;
+import dev.keelson.orchestrator.types.core.v1.MountPropagationMode;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,15 +48,15 @@ final class ContainerMounts {
   }
 
   /** Adds the next of the container's {@code volumeMounts}. */
-  void add(JsonNode mount, JsonNode volume, VolumeKind kind) throws ConfigFailure, IOException {
-    var part = mount.path("subPath").asText("");
+  void add(VolumeMount mount, Volume volume, VolumeKind kind) throws ConfigFailure, IOException {
+    var part = mount.subPath();
     if (part.isEmpty()) {
-      part = Expansion.expandWhole(mount.path("subPathExpr").asText(""), variables);
+      part = Expansion.expandWhole(mount.subPathExpr(), variables);
     }
     SubPaths.check(Path.of(part));
     boolean whole = isTop(Path.of(part));
     if (kind instanceof ImageVolume) {
-      var image = new MountPoint.ImageSource(volume.at("/image/reference").asText(), whole ? "" : part);
+      var image = new MountPoint.ImageSource(volume.image().reference(), whole ? "" : part);
       entries.add(new Entry(point(mount, "", true).from(image), false, whole));
       return;
     }
@@ -62,23 +64,23 @@ final class ContainerMounts {
     if (!part.isEmpty()) {
       source = show(source, Path.of(part), volume, kind);
     }
-    boolean readOnly = kind.isReadOnly(volume) || mount.path("readOnly").asBoolean(false);
+    boolean readOnly = kind.isReadOnly(volume) || mount.readOnly();
     entries.add(new Entry(point(mount, source.toString(), readOnly), kind.isVersioned(), whole));
   }
 
-  private static MountPoint point(JsonNode mount, String hostPath, boolean readOnly) {
-    boolean recursive = readOnly && mount.path("recursiveReadOnly").asText("").matches("Enabled|IfPossible");
-    var path = mount.path("mountPath").asText();
+  private static MountPoint point(VolumeMount mount, String hostPath, boolean readOnly) {
+    boolean recursive = readOnly && mount.recursiveReadOnly().orElse("").matches("Enabled|IfPossible");
+    var path = mount.mountPath();
     return new MountPoint(path.startsWith("/") ? path : "/" + path, hostPath, readOnly, recursive,
-        Propagation.of(mount.path("mountPropagation").asText("")));
+        mount.mountPropagation().orElse(MountPropagationMode.NONE));
   }
 
   private static boolean isTop(Path part) {
     return part.normalize().toString().isEmpty();
   }
 
-  private Path show(Path place, Path part, JsonNode volume, VolumeKind kind) throws ConfigFailure, IOException {
-    var name = volume.path("name").asText();
+  private Path show(Path place, Path part, Volume volume, VolumeKind kind) throws ConfigFailure, IOException {
+    var name = volume.name();
     var found = kind.isVersioned() && !isTop(part) ? VersionedFiles.locate(place, part) : Optional.of(part);
     if (found.isEmpty()) {
       // Kubelet creates this directory in the volume, where it would hide the key if that is added later.

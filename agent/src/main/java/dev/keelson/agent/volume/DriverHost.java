@@ -1,10 +1,12 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.mount.VolumeHost;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequestStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.storage.v1.TokenRequest;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -16,8 +18,8 @@ import java.util.function.Consumer;
 record DriverHost(Tokens tokens, EventRecorder events, StorageOperations operations, Consumer<String> cleanUp)
     implements VolumeHost {
   @Override
-  public JsonNode token(ObjectNode pod, JsonNode request) {
-    return tokens.status(pod, request);
+  public TokenRequestStatus token(Pod pod, TokenRequest request) {
+    return tokens.status(pod, request.audience(), request.expirationSeconds());
   }
 
   @Override

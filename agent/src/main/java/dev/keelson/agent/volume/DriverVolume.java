@@ -1,13 +1,12 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.agent.csi.mount.CsiVolumes;
 import dev.keelson.agent.csi.mount.PodVolume;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Permissions;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,17 +21,17 @@ import java.util.List;
  */
 record DriverVolume(CsiVolumes csi) implements VolumeKind {
   /** The fields of a pod's volume. */
-  static final List<String> TYPES = List.of("csi", "azureDisk", "azureFile");
+  static final List<String> TYPES = List.of(Volume.CSI_FIELD, Volume.AZURE_DISK_FIELD, Volume.AZURE_FILE_FIELD);
 
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume) throws ConfigFailure, IOException {
+  public void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException {
     if (!isReady(pod, volume)) {
       request(directory, PodVolume.inline(pod, volume), true);
     }
   }
 
   @Override
-  public void refresh(PodDirectory directory, ObjectNode pod, JsonNode volume) throws ConfigFailure, IOException {
+  public void refresh(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException {
     if (isRequested(directory, volume)) {
       request(directory, PodVolume.inline(pod, volume), false);
     }
@@ -50,25 +49,26 @@ record DriverVolume(CsiVolumes csi) implements VolumeKind {
     }
   }
 
-  boolean isReady(ObjectNode pod, JsonNode volume) {
-    return csi.isReady(Metadata.uid(pod), volume.path("name").asText());
+  boolean isReady(Pod pod, Volume volume) {
+    return csi.isReady(pod.uid(), volume.name());
   }
 
-  boolean isRequested(PodDirectory directory, JsonNode volume) {
+  boolean isRequested(PodDirectory directory, Volume volume) {
     return Files.isSymbolicLink(link(directory, volume));
   }
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) throws IOException {
+  public Path place(PodDirectory directory, Volume volume) throws IOException {
     return Files.readSymbolicLink(link(directory, volume));
   }
 
-  private static Path link(PodDirectory directory, JsonNode volume) {
-    return directory.driverLinks().resolve(volume.path("name").asText());
+  private static Path link(PodDirectory directory, Volume volume) {
+    return directory.driverLinks().resolve(volume.name());
   }
 
   @Override
-  public boolean isReadOnly(JsonNode volume) {
-    return TYPES.stream().anyMatch(type -> volume.path(type).path("readOnly").asBoolean());
+  public boolean isReadOnly(Volume volume) {
+    return volume.csi().readOnly().orElse(false) || volume.azureDisk().readOnly().orElse(false)
+        || volume.azureFile().readOnly();
   }
 }

@@ -1,12 +1,12 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
@@ -34,13 +34,13 @@ final class EmptyDir implements VolumeKind {
   }
 
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume) throws ConfigFailure, IOException {
+  public void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException {
     var place = place(directory, volume);
     boolean fresh = !Files.isDirectory(place);
     if (fresh) {
       Permissions.makeDirectory(place, EVERYBODY);
     }
-    var medium = volume.path("emptyDir").path("medium").asText("");
+    var medium = volume.emptyDir().medium();
     switch (medium) {
       case "" -> { }
       case MEMORY -> fresh = mounting.memory(place, "mode=777" + size(pod, volume));
@@ -52,13 +52,13 @@ final class EmptyDir implements VolumeKind {
   }
 
   /** The page size of {@code HugePages} or {@code HugePages-2Mi}, which must be one that the pod requests. */
-  private static long pageBytes(ObjectNode pod, String medium) throws ConfigFailure {
+  private static long pageBytes(Pod pod, String medium) throws ConfigFailure {
     if (!medium.equals(HUGE_PAGES) && !medium.startsWith(HUGE_PAGES + "-")) {
       throw new ConfigFailure("emptyDir medium " + medium + " is not supported; omit it, or use Memory or HugePages");
     }
     List<Long> sizes;
     try {
-      sizes = PodAmounts.requests(pod.path("spec")).positive().names().stream()
+      sizes = PodAmounts.requests(pod.spec()).positive().names().stream()
           .filter(name -> name.startsWith(HUGE_PAGES_RESOURCE))
           .map(name -> Quantity.parse(name.substring(HUGE_PAGES_RESOURCE.length())).value()).distinct().toList();
       if (!medium.equals(HUGE_PAGES)) {
@@ -77,16 +77,15 @@ final class EmptyDir implements VolumeKind {
   }
 
   /** The smallest of the node's allocatable memory, the pod's memory limit and {@code sizeLimit}; 0 is no limit. */
-  private String size(ObjectNode pod, JsonNode volume) {
-    var limit = volume.path("emptyDir").path("sizeLimit").asText("");
-    long ofVolume = limit.isEmpty() ? 0 : Quantity.parse(limit).value();
-    long ofPod = PodAmounts.cgroupLimit(pod.path("spec"), "memory").orElse(Quantity.ZERO).value();
+  private String size(Pod pod, Volume volume) {
+    long ofVolume = volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).value();
+    long ofPod = PodAmounts.cgroupLimit(pod.spec(), "memory").orElse(Quantity.ZERO).value();
     long bytes = LongStream.of(nodeMemoryBytes, ofPod, ofVolume).filter(each -> each > 0).min().orElse(0);
     return bytes > 0 ? ",size=" + bytes : "";
   }
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) {
-    return directory.volume(KIND, volume.path("name").asText());
+  public Path place(PodDirectory directory, Volume volume) {
+    return directory.volume(KIND, volume.name());
   }
 }

@@ -1,20 +1,17 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.orchestrator.types.core.v1.HostPathType;
+import dev.keelson.orchestrator.types.core.v1.HostPathVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** {@code hostPath}: a file or directory of the node, which remains when the pod is deleted. */
 final class HostPath implements VolumeKind {
-  static final String DIRECTORY = "Directory";
-  static final String DIRECTORY_OR_CREATE = "DirectoryOrCreate";
-
-  static final String BLOCK = "BlockDevice";
-
   private static final int FILE_MODE = 0644;
 
   // Of st_mode (inode(7)).
@@ -24,38 +21,47 @@ final class HostPath implements VolumeKind {
   private static final int CHARACTER_DEVICE = 0020000;
 
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume) throws ConfigFailure, IOException {
-    check(place(directory, volume), volume.path("hostPath").path("type").asText(""));
+  public void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException {
+    check(volume.hostPath(), HostPathType.UNSET);
   }
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) {
-    return Path.of(volume.path("hostPath").path("path").asText());
+  public Path place(PodDirectory directory, Volume volume) {
+    return Path.of(volume.hostPath().path());
   }
 
   /** Whether it is what its type says; the types that end in OrCreate make it. */
-  static void check(Path path, String type) throws ConfigFailure, IOException {
+  static void check(Path path, HostPathType type) throws ConfigFailure, IOException {
     switch (type) {
-      case "" -> { }
+      case UNSET, UNRECOGNIZED -> { }
       case DIRECTORY_OR_CREATE -> {
         if (!Files.exists(path)) {
           Permissions.makeDirectory(path, Permissions.PUBLIC_DIRECTORY);
         }
         demand(Files.isDirectory(path), path, "a directory");
       }
-      case "FileOrCreate" -> {
+      case FILE_OR_CREATE -> {
         if (!Files.exists(path)) {
           Permissions.set(Files.createFile(path), FILE_MODE);
         }
         demand(Files.isRegularFile(path), path, "a file");
       }
       case DIRECTORY -> demand(Files.isDirectory(path), path, "a directory");
-      case "File" -> demand(Files.isRegularFile(path), path, "a file");
-      case "Socket" -> demand(isOf(path, SOCKET), path, "a socket file");
-      case "CharDevice" -> demand(isOf(path, CHARACTER_DEVICE), path, "a character device");
-      case BLOCK -> demand(isOf(path, BLOCK_DEVICE), path, "a block device");
-      default -> throw new ConfigFailure(type + " is an invalid volume type");
+      case FILE -> demand(Files.isRegularFile(path), path, "a file");
+      case SOCKET -> demand(isOf(path, SOCKET), path, "a socket file");
+      case CHAR_DEVICE -> demand(isOf(path, CHARACTER_DEVICE), path, "a character device");
+      case BLOCK_DEVICE -> demand(isOf(path, BLOCK_DEVICE), path, "a block device");
     }
+  }
+
+  /** Returns the source's path. A source without a type is checked as {@code fallback}. */
+  static Path check(HostPathVolumeSource source, HostPathType fallback) throws ConfigFailure, IOException {
+    var path = Path.of(source.path());
+    if (source.type() == HostPathType.UNRECOGNIZED) {
+      throw new ConfigFailure(source.typeText() + " is an invalid volume type");
+    }
+    check(path, source.type().orElse(fallback));
+    return path;
   }
 
   private static boolean isOf(Path path, int type) throws IOException {

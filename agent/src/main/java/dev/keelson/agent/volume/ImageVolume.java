@@ -1,17 +1,17 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** {@code image}: the container runtime mounts it, and the image is pulled with that of each container that uses it. */
 final class ImageVolume implements VolumeKind {
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume) {}
+  public void prepare(PodDirectory directory, Pod pod, Volume volume) {}
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) throws IOException {
+  public Path place(PodDirectory directory, Volume volume) throws IOException {
     throw new IOException("an image volume has no directory on the node");
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.volume;
 
+import dev.keelson.orchestrator.types.core.v1.MountPropagationMode;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Optional;
  * @param recursiveReadOnly whether what is mounted below it is read-only too
  */
 public record MountPoint(String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly,
-    Propagation propagation, Optional<ImageSource> image) {
+    MountPropagationMode propagation, Optional<ImageSource> image) {
   /**
    * The source of an image volume.
    *
@@ -18,8 +19,8 @@ public record MountPoint(String containerPath, String hostPath, boolean readOnly
    */
   public record ImageSource(String image, String subPath) {}
 
-  public MountPoint(
-      String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly, Propagation propagation) {
+  public MountPoint(String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly,
+      MountPropagationMode propagation) {
     this(containerPath, hostPath, readOnly, recursiveReadOnly, propagation, Optional.empty());
   }
 

@@ -1,19 +1,22 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.NFSVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -47,17 +50,16 @@ final class Nfs implements VolumeKind {
   }
 
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume)
+  public void prepare(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
-    mount(volume, place(directory, volume));
+    mount(PersistentVolumeSpec.empty().setNfs(volume.nfs()), place(directory, volume));
   }
 
   /** Mounts a PersistentVolume under its own name, as kubelet does, and links the pod's volume to it. */
-  void prepareClaim(PodDirectory directory, ObjectNode pod, JsonNode volume, JsonNode bound)
+  void prepareClaim(PodDirectory directory, Pod pod, Volume volume, PersistentVolume bound)
       throws ConfigFailure, IOException, InterruptedException {
-    var name = Metadata.name(bound);
-    boolean taken = pod.at("/spec/volumes").valueStream()
-        .anyMatch(other -> other.has(KIND) && other.path("name").asText().equals(name));
+    var name = bound.name();
+    boolean taken = pod.spec().volumes().stream().anyMatch(other -> other.hasNfs() && other.name().equals(name));
     var target = directory.volume(KIND, taken ? name + "_pv" : name);
     mount(spec(bound), target);
     if (!has(directory, volume)) {
@@ -66,28 +68,23 @@ final class Nfs implements VolumeKind {
   }
 
   /** As in kubelet, the annotation that preceded {@code mountOptions} replaces that field. */
-  private static JsonNode spec(JsonNode bound) {
-    var options = bound.at("/metadata/annotations").path("volume.beta.kubernetes.io/mount-options");
-    if (!options.isTextual()) {
-      return bound.path("spec");
-    }
-    ObjectNode spec = bound.path("spec").deepCopy();
-    spec.putArray("mountOptions").add(options);
-    return spec;
+  private static PersistentVolumeSpec spec(PersistentVolume bound) {
+    return bound.metadata().annotations().find("volume.beta.kubernetes.io/mount-options")
+        .map(options -> bound.spec().copy().setMountOptions(List.of(options))).orElse(bound.spec());
   }
 
   /** Whether a pod's volume is an inline export, or a claim that was prepared as one. */
-  boolean has(PodDirectory directory, JsonNode volume) {
-    return volume.has(KIND) || (Claim.isClaim(volume) && Files.isSymbolicLink(link(directory, volume)));
+  boolean has(PodDirectory directory, Volume volume) {
+    return volume.hasNfs() || (Claim.isClaim(volume) && Files.isSymbolicLink(link(directory, volume)));
   }
 
   /** After a reboot, only the link and an empty directory are left. */
-  boolean isMounted(PodDirectory directory, JsonNode volume) throws IOException {
+  boolean isMounted(PodDirectory directory, Volume volume) throws IOException {
     return has(directory, volume) && mounting.isMounted(place(directory, volume));
   }
 
-  private static Path link(PodDirectory directory, JsonNode volume) {
-    return directory.nfsLinks().resolve(volume.path("name").asText());
+  private static Path link(PodDirectory directory, Volume volume) {
+    return directory.nfsLinks().resolve(volume.name());
   }
 
   /** Any thread. */
@@ -104,12 +101,12 @@ final class Nfs implements VolumeKind {
     });
   }
 
-  /** Does nothing if it is mounted. {@code spec} is a pod's volume, or the spec of a PersistentVolume. */
-  void mount(JsonNode spec, Path target) throws ConfigFailure, IOException, InterruptedException {
+  /** Does nothing if it is mounted. */
+  void mount(PersistentVolumeSpec spec, Path target) throws ConfigFailure, IOException, InterruptedException {
     if (mounting.isMounted(target)) {
       return;
     }
-    var export = export(spec.path("nfs"));
+    var export = export(spec.nfs());
     if (!Files.isDirectory(target)) {
       Permissions.makeDirectory(target, Permissions.PRIVATE_DIRECTORY);
     }
@@ -120,24 +117,24 @@ final class Nfs implements VolumeKind {
     }
   }
 
-  private static String export(JsonNode source) throws ConfigFailure {
-    var server = source.path("server").asText();
+  private static String export(NFSVolumeSource source) throws ConfigFailure {
+    var server = source.server();
     if (server.startsWith("-")) { // the program would take it for an option
       throw new ConfigFailure("the NFS server \"" + server + "\" is not a host name or an IP address");
     }
     boolean needsBrackets = server.contains(":") && !server.startsWith("[");
-    return (needsBrackets ? "[" + server + "]" : server) + ":" + source.path("path").asText();
+    return (needsBrackets ? "[" + server + "]" : server) + ":" + source.path();
   }
 
   /** The agent retries, with an event each time, so the program does not: neither itself nor in the background. */
-  private static String options(JsonNode spec) {
-    var options = new ArrayList<>(spec.path("mountOptions").valueStream()
-        .flatMap(option -> Stream.of(option.asText().split(",", -1))).filter(option -> !option.isEmpty())
+  private static String options(PersistentVolumeSpec spec) {
+    var options = new ArrayList<>(spec.mountOptions().stream()
+        .flatMap(option -> Stream.of(option.split(",", -1))).filter(option -> !option.isEmpty())
         .map(option -> option.equals("bg") ? "fg" : option).toList());
     if (options.stream().noneMatch(option -> option.startsWith("retry="))) {
       options.add("retry=0");
     }
-    if (spec.at("/nfs/readOnly").asBoolean()) {
+    if (spec.nfs().readOnly()) {
       options.add("ro"); // the last one wins
     }
     return String.join(",", options);
@@ -168,13 +165,12 @@ final class Nfs implements VolumeKind {
   }
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) throws IOException {
-    return volume.has(KIND) ? directory.volume(KIND, volume.path("name").asText())
-        : Files.readSymbolicLink(link(directory, volume));
+  public Path place(PodDirectory directory, Volume volume) throws IOException {
+    return volume.hasNfs() ? directory.volume(KIND, volume.name()) : Files.readSymbolicLink(link(directory, volume));
   }
 
   @Override
-  public boolean isReadOnly(JsonNode volume) {
-    return volume.at("/nfs/readOnly").asBoolean();
+  public boolean isReadOnly(Volume volume) {
+    return volume.nfs().readOnly();
   }
 }

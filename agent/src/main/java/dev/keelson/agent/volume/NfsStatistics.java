@@ -1,11 +1,10 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.mount.StatisticsCache;
 import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.csi.mount.VolumeStats.Amounts;
 import dev.keelson.agent.linux.Linux;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -40,15 +39,15 @@ final class NfsStatistics {
   }
 
   /** Waits a second at most. */
-  Map<Key, VolumeStats> of(Collection<ObjectNode> known) {
+  Map<Key, VolumeStats> of(Collection<Pod> known) {
     var queries = new HashMap<Key, Supplier<Optional<VolumeStats>>>();
     for (var pod : known) {
-      var directory = new PodDirectory(pods.resolve(Metadata.uid(pod)));
-      for (var volume : pod.at("/spec/volumes")) {
+      var directory = new PodDirectory(pods.resolve(pod.uid()));
+      for (var volume : pod.spec().volumes()) {
         try {
           if (nfs.isMounted(directory, volume)) {
             var place = nfs.place(directory, volume);
-            queries.put(new Key(Metadata.uid(pod), volume.path("name").asText()), () -> query(place));
+            queries.put(new Key(pod.uid(), volume.name()), () -> query(place));
           }
         } catch (IOException gone) {
           // The pod is being deleted.

@@ -1,7 +1,6 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 
 /**
@@ -11,8 +10,8 @@ import java.nio.file.Path;
  * @param directory named by the pod's uid
  */
 record PodDirectory(Path directory) {
-  static PodDirectory of(Path pods, ObjectNode pod) {
-    return new PodDirectory(pods.resolve(Metadata.uid(pod)));
+  static PodDirectory of(Path pods, Pod pod) {
+    return new PodDirectory(pods.resolve(pod.uid()));
   }
 
   /** Where a volume is; {@code kind} is such as {@code empty-dir}. */

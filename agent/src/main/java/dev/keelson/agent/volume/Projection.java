@@ -1,7 +1,5 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.Addresses;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.PodFields;
@@ -11,8 +9,14 @@ import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
+import dev.keelson.orchestrator.types.core.v1.KeyToPath;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,6 +31,9 @@ final class Projection {
   private final Tokens tokens;
   private final NodeResources node;
 
+  /** The keys to take from a ConfigMap or Secret: all, if there are no items. */
+  private record Keys(Source kind, String name, List<KeyToPath> items, Optional<Boolean> optional) {}
+
   Projection(ReferencedObjects objects, Tokens tokens, NodeResources node) {
     this.objects = objects;
     this.tokens = tokens;
@@ -34,76 +41,81 @@ final class Projection {
   }
 
   /** The files of a volume of the kind {@code configMap}, {@code secret}, {@code downwardAPI} or {@code projected}. */
-  SortedMap<String, Content> files(ObjectNode pod, JsonNode volume) throws ConfigFailure, InterruptedException {
+  SortedMap<String, Content> files(Pod pod, Volume volume) throws ConfigFailure, InterruptedException {
     var files = new VolumeContents();
-    var projected = volume.path("projected");
-    if (projected.isObject()) {
-      int mode = projected.path("defaultMode").asInt(MODE_USUAL);
-      for (var source : projected.path("sources")) {
-        add(files, pod, source, mode);
+    if (volume.hasProjected()) {
+      for (var source : volume.projected().sources()) {
+        add(files, pod, source, volume.projected().defaultMode().orElse(MODE_USUAL));
       }
+    } else if (volume.hasConfigMap()) {
+      var map = volume.configMap();
+      addContents(files, pod, new Keys(Source.CONFIG_MAP, map.name(), map.items(), map.optional()),
+          map.defaultMode().orElse(MODE_USUAL));
+    } else if (volume.hasSecret()) {
+      var secret = volume.secret();
+      addContents(files, pod, new Keys(Source.SECRET, secret.secretName(), secret.items(), secret.optional()),
+          secret.defaultMode().orElse(MODE_USUAL));
     } else {
-      add(files, pod, volume, MODE_USUAL);
+      addFields(files, pod, volume.downwardAPI().items(), volume.downwardAPI().defaultMode().orElse(MODE_USUAL));
     }
     return files.byPath();
   }
 
-  private void add(VolumeContents files, ObjectNode pod, JsonNode source, int mode)
+  private void add(VolumeContents files, Pod pod, VolumeProjection source, int mode)
       throws ConfigFailure, InterruptedException {
-    for (var kind : Source.values()) {
-      if (source.path(kind.field()).isObject()) {
-        addContents(files, pod, kind, source.path(kind.field()), mode);
-      }
+    var map = source.configMap();
+    if (map.isPresent()) {
+      addContents(files, pod, new Keys(Source.CONFIG_MAP, map.name(), map.items(), map.optional()), mode);
     }
-    var fields = source.path("downwardAPI");
-    for (var item : fields.path("items")) {
-      var text = field(pod, item).getBytes(StandardCharsets.UTF_8);
-      files.put(item.path("path").asText(), new Content(text, mode(item, fields.path("defaultMode").asInt(mode))));
+    var secret = source.secret();
+    if (secret.isPresent()) {
+      addContents(files, pod, new Keys(Source.SECRET, secret.name(), secret.items(), secret.optional()), mode);
     }
-    var token = source.path("serviceAccountToken");
-    if (token.isObject()) {
+    addFields(files, pod, source.downwardAPI().items(), mode);
+    var token = source.serviceAccountToken();
+    if (token.isPresent()) {
       var text = tokens.token(pod, token).getBytes(StandardCharsets.UTF_8);
       var ownership = Ownership.of(pod);
-      files.put(token.path("path").asText(),
-          new Content(text, ownership.isSomebodys() ? TOKEN_MODE : mode, ownership.user()));
+      files.put(token.path(), new Content(text, ownership.isSomebodys() ? TOKEN_MODE : mode, ownership.user()));
     }
   }
 
-  private void addContents(VolumeContents files, ObjectNode pod, Source kind, JsonNode source, int usual)
+  private void addContents(VolumeContents files, Pod pod, Keys source, int mode)
       throws ConfigFailure, InterruptedException {
-    boolean optional = source.path("optional").asBoolean(false);
-    var name = source.path("secretName").asText(source.path("name").asText());
-    var key = new ObjectKey(Metadata.namespace(pod), name);
-    var contents = kind.contents(objects, key, optional).orElseGet(TreeMap::new);
-    int mode = source.path("defaultMode").asInt(usual);
-    if (source.path("items").isEmpty()) {
+    boolean optional = source.optional().orElse(false);
+    var key = new ObjectKey(pod.namespace(), source.name());
+    var contents = source.kind().contents(objects, key, optional).orElseGet(TreeMap::new);
+    if (source.items().isEmpty()) {
       for (var file : contents.entrySet()) {
         files.put(file.getKey(), new Content(file.getValue(), mode));
       }
     }
-    for (var item : source.path("items")) {
-      var bytes = contents.get(item.path("key").asText());
+    for (var item : source.items()) {
+      var bytes = contents.get(item.key());
       if (bytes != null) {
-        files.put(item.path("path").asText(), new Content(bytes, mode(item, mode)));
+        files.put(item.path(), new Content(bytes, item.mode().orElse(mode)));
       } else if (!optional) {
-        throw new ConfigFailure("references non-existent " + (kind == Source.SECRET ? "secret" : "config") + " key: "
-            + item.path("key").asText());
+        throw new ConfigFailure("references non-existent " + (source.kind() == Source.SECRET ? "secret" : "config")
+            + " key: " + item.key());
       }
     }
   }
 
-  private static int mode(JsonNode item, int usual) {
-    return item.path("mode").asInt(usual);
+  private void addFields(VolumeContents files, Pod pod, List<DownwardAPIVolumeFile> items, int mode)
+      throws ConfigFailure, InterruptedException {
+    for (var item : items) {
+      files.put(item.path(), new Content(field(pod, item).getBytes(StandardCharsets.UTF_8), item.mode().orElse(mode)));
+    }
   }
 
-  private String field(ObjectNode pod, JsonNode item) throws ConfigFailure, InterruptedException {
-    var resource = item.path("resourceFieldRef");
-    if (resource.isObject()) {
-      var name = resource.path("containerName").asText();
+  private String field(Pod pod, DownwardAPIVolumeFile item) throws ConfigFailure, InterruptedException {
+    var resource = item.resourceFieldRef();
+    if (resource.isPresent()) {
+      var name = resource.containerName();
       var container = ResourceFields.container(pod, name)
           .orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
       return ResourceFields.value(pod, container, resource, node.allocatable());
     }
-    return PodFields.value(pod, item.path("fieldRef").path("fieldPath").asText(), Addresses.UNKNOWN);
+    return PodFields.value(pod, item.fieldRef().fieldPath(), Addresses.UNKNOWN);
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.csi.CsiDrivers;
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.metrics.Timer;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.serving.metrics.Family;
 import java.time.Duration;
 import java.util.List;
@@ -19,18 +19,19 @@ final class StorageOperations {
 
   /** Kubelet's names, by the field of a volume. The container runtime mounts image volumes, so they have none. */
   private static final Map<String, String> PLUGINS = Map.of(
-      "emptyDir", "kubernetes.io/empty-dir", "hostPath", "kubernetes.io/host-path",
-      "configMap", "kubernetes.io/configmap", "secret", "kubernetes.io/secret",
-      "downwardAPI", "kubernetes.io/downward-api", "projected", "kubernetes.io/projected",
-      "persistentVolumeClaim", CLAIMS, "ephemeral", CLAIMS);
+      Volume.EMPTY_DIR_FIELD, "kubernetes.io/empty-dir", Volume.HOST_PATH_FIELD, "kubernetes.io/host-path",
+      Volume.CONFIG_MAP_FIELD, "kubernetes.io/configmap", Volume.SECRET_FIELD, "kubernetes.io/secret",
+      Volume.DOWNWARD_API_FIELD, "kubernetes.io/downward-api", Volume.PROJECTED_FIELD, "kubernetes.io/projected",
+      Volume.PERSISTENT_VOLUME_CLAIM_FIELD, CLAIMS, Volume.EPHEMERAL_FIELD, CLAIMS);
 
   private final Timer durations = new Timer("storage_operation_duration_seconds", "Duration of setting up a volume.",
       CsiDrivers.BUCKETS, "operation_name", "volume_plugin", "status");
   private final Counts errors = new Counts("storage_operation_errors_total", "Failed attempts to set up a volume.",
       "operation_name", "volume_plugin");
 
-  static Optional<String> plugin(JsonNode volume) {
-    return PLUGINS.entrySet().stream().filter(each -> volume.has(each.getKey())).map(Map.Entry::getValue).findAny();
+  static Optional<String> plugin(Volume volume) {
+    return PLUGINS.entrySet().stream().filter(each -> volume.json().has(each.getKey()))
+        .map(Map.Entry::getValue).findAny();
   }
 
   void mounted(Optional<String> plugin, boolean succeeded, Duration took) {

@@ -1,19 +1,20 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequestStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccountTokenProjection;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Service account tokens, one for each pod and audience, renewed long before they expire. Any thread. */
@@ -37,20 +38,18 @@ final class Tokens {
   }
 
   /** The token that an item {@code serviceAccountToken} of a volume asks for. */
-  String token(ObjectNode pod, JsonNode source) {
-    return current(pod, source).text();
+  String token(Pod pod, ServiceAccountTokenProjection source) {
+    return current(pod, source.audience(), source.expirationSeconds()).text();
   }
 
   /** The same with its expiry, as in the status of a TokenRequest. */
-  JsonNode status(ObjectNode pod, JsonNode source) {
-    var token = current(pod, source);
-    return JsonNodeFactory.instance.objectNode()
-        .put("token", token.text()).put("expirationTimestamp", Times.seconds(token.end()));
+  TokenRequestStatus status(Pod pod, String audience, OptionalLong seconds) {
+    var token = current(pod, audience, seconds);
+    return TokenRequestStatus.empty().setToken(token.text()).setExpirationTimestamp(token.end());
   }
 
-  private Token current(ObjectNode pod, JsonNode source) {
-    var desired = new Desired(Metadata.uid(pod), source.path("audience").asText(""),
-        source.path("expirationSeconds").asLong(SECONDS_USUAL));
+  private Token current(Pod pod, String audience, OptionalLong seconds) {
+    var desired = new Desired(pod.uid(), audience, seconds.orElse(SECONDS_USUAL));
     var known = tokens.get(desired);
     var now = clock.instant();
     // After the clock was set back, the token may not be valid yet.
@@ -69,21 +68,19 @@ final class Tokens {
     }
   }
 
-  private Token request(ObjectNode pod, Desired desired, Instant now) {
-    var request = JsonNodeFactory.instance.objectNode()
-        .put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
-    var spec = request.putObject("spec").put("expirationSeconds", desired.seconds());
+  private Token request(Pod pod, Desired desired, Instant now) {
+    var request = TokenRequest.create();
+    var spec = request.editSpec().setExpirationSeconds(desired.seconds());
     if (!desired.audience().isEmpty()) {
-      spec.putArray("audiences").add(desired.audience());
+      spec.editAudiences().add(desired.audience());
     }
-    spec.putObject("boundObjectRef").put("apiVersion", "v1").put("kind", "Pod")
-        .put("name", Metadata.name(pod)).put("uid", desired.podUid());
-    var account = new ObjectKey(Metadata.namespace(pod),
-        pod.path("spec").path("serviceAccountName").asText("default"));
-    var status = client.post(ResourceTypes.SERVICE_ACCOUNTS, account, "token", request).path("status");
-    var end = Times.parse(status.path("expirationTimestamp").asText());
+    spec.editBoundObjectRef().setApiVersion("v1").setKind("Pod").setName(pod.name()).setUid(desired.podUid());
+    var account = new ObjectKey(
+        pod.namespace(), pod.spec().hasServiceAccountName() ? pod.spec().serviceAccountName() : "default");
+    var status = client.post(ServiceAccount.TYPE, account, "token", request, TokenRequest.TYPE).status();
+    var end = Times.parse(status.expirationTimestampText());
     var age = Duration.between(now, end).multipliedBy(4).dividedBy(5);
-    return new Token(status.path("token").asText(), now, now.plus(age.compareTo(AGE_MAX) < 0 ? age : AGE_MAX), end);
+    return new Token(status.token(), now, now.plus(age.compareTo(AGE_MAX) < 0 ? age : AGE_MAX), end);
   }
 
   void forgetAll() {

@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.orchestrator.view.View;
 import java.util.Set;
 
 /** Explains why some kinds of volumes are not supported. */
@@ -18,8 +18,8 @@ final class Unsupported {
   private Unsupported() {}
 
   /** The error for a volume of an unsupported type. */
-  static ConfigFailure kind(JsonNode volume) {
-    for (var field : volume.properties()) {
+  static ConfigFailure kind(View volume) {
+    for (var field : volume.json().properties()) {
       var kind = field.getKey();
       if (OF_CLOUDS.contains(kind)) {
         return new ConfigFailure(kind + " volumes need a cloud provider and are not supported" + REMEDY);

@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.resize.PodSize;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -22,12 +22,12 @@ final class Updates implements AutoCloseable {
   /** As kubelet looks after its pods. */
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
-  private final Consumer<ObjectNode> update;
+  private final Consumer<Pod> update;
   private final Runnable round;
   private final Thread thread = Thread.ofVirtual().name("volumes").unstarted(this::run);
 
   /** The newest that is known of each pod, by uid. */
-  private final Map<String, ObjectNode> pods = new ConcurrentHashMap<>();
+  private final Map<String, Pod> pods = new ConcurrentHashMap<>();
 
   /**
    * Does nothing until it is started.
@@ -35,7 +35,7 @@ final class Updates implements AutoCloseable {
    * @param update is called for a pod that has changed
    * @param round is called every minute
    */
-  Updates(Consumer<ObjectNode> update, Runnable round) {
+  Updates(Consumer<Pod> update, Runnable round) {
     this.update = update;
     this.round = round;
   }
@@ -45,11 +45,11 @@ final class Updates implements AutoCloseable {
   }
 
   /** Its files are being made for this version; a report of the pod's node that comes meanwhile changes nothing. */
-  void making(String uid, ObjectNode pod) {
+  void making(String uid, Pod pod) {
     pods.put(uid, pod);
   }
 
-  void changed(String uid, ObjectNode pod) {
+  void changed(String uid, Pod pod) {
     var before = Optional.ofNullable(pods.put(uid, pod));
     if (!before.map(Updates::content).equals(Optional.of(content(pod)))) {
       update.accept(pod);
@@ -57,9 +57,8 @@ final class Updates implements AutoCloseable {
   }
 
   /** What may change; most changes of a pod are reports of its own node. */
-  private static List<Object> content(ObjectNode pod) {
-    return List.of(pod.path("metadata").path("labels"), pod.path("metadata").path("annotations"),
-        PodSize.of(pod));
+  private static List<Object> content(Pod pod) {
+    return List.of(pod.metadata().labels(), pod.metadata().annotations(), PodSize.of(pod));
   }
 
   void forget(String uid) {
@@ -67,7 +66,7 @@ final class Updates implements AutoCloseable {
   }
 
   /** The newest version of each pod. */
-  Collection<ObjectNode> pods() {
+  Collection<Pod> pods() {
     return pods.values();
   }
 

@@ -1,8 +1,8 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -13,14 +13,13 @@ interface VolumeKind {
    *
    * @param volume as the pod's spec has it
    */
-  void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume) throws ConfigFailure, IOException,
-      InterruptedException;
+  void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException, InterruptedException;
 
   /** Where it is, once it is prepared. */
-  Path place(PodDirectory directory, JsonNode volume) throws IOException;
+  Path place(PodDirectory directory, Volume volume) throws IOException;
 
   /** Whether containers can never write there, whatever they ask for. */
-  default boolean isReadOnly(JsonNode volume) {
+  default boolean isReadOnly(Volume volume) {
     return false;
   }
 
@@ -30,6 +29,6 @@ interface VolumeKind {
   }
 
   /** Updates the volume's files to the current state of the API. */
-  default void refresh(PodDirectory directory, ObjectNode pod, JsonNode volume)
+  default void refresh(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {}
 }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,21 +13,21 @@ final class VolumeKinds {
 
   VolumeKinds(Projection projection, Mounting mounting, long memoryBytes, InstantSource clock, Nfs nfs,
       DriverVolume ofDrivers, Claim claim) {
-    kinds.put("emptyDir", new EmptyDir(mounting, memoryBytes));
-    kinds.put("hostPath", new HostPath());
-    kinds.put("configMap", new WrittenFiles("configmap", projection, mounting, clock));
-    kinds.put("secret", new WrittenFiles("secret", projection, mounting, clock));
-    kinds.put("downwardAPI", new WrittenFiles("downward-api", projection, mounting, clock));
-    kinds.put("projected", new WrittenFiles("projected", projection, mounting, clock));
-    kinds.put("image", new ImageVolume());
-    kinds.put("nfs", nfs);
+    kinds.put(Volume.EMPTY_DIR_FIELD, new EmptyDir(mounting, memoryBytes));
+    kinds.put(Volume.HOST_PATH_FIELD, new HostPath());
+    kinds.put(Volume.CONFIG_MAP_FIELD, new WrittenFiles("configmap", projection, mounting, clock));
+    kinds.put(Volume.SECRET_FIELD, new WrittenFiles("secret", projection, mounting, clock));
+    kinds.put(Volume.DOWNWARD_API_FIELD, new WrittenFiles("downward-api", projection, mounting, clock));
+    kinds.put(Volume.PROJECTED_FIELD, new WrittenFiles("projected", projection, mounting, clock));
+    kinds.put(Volume.IMAGE_FIELD, new ImageVolume());
+    kinds.put(Volume.NFS_FIELD, nfs);
     DriverVolume.TYPES.forEach(type -> kinds.put(type, ofDrivers));
-    kinds.put("persistentVolumeClaim", claim);
-    kinds.put("ephemeral", claim);
+    kinds.put(Volume.PERSISTENT_VOLUME_CLAIM_FIELD, claim);
+    kinds.put(Volume.EPHEMERAL_FIELD, claim);
   }
 
-  VolumeKind of(JsonNode volume) throws ConfigFailure {
-    for (var field : volume.properties()) {
+  VolumeKind of(Volume volume) throws ConfigFailure {
+    for (var field : volume.json().properties()) {
       var kind = kinds.get(field.getKey());
       if (kind != null) {
         return kind;

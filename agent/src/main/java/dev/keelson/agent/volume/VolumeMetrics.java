@@ -1,10 +1,10 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Space;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,20 +41,20 @@ public final class VolumeMetrics {
   }
 
   /** Reads the volumes of these pods, which are all of the node. */
-  public List<Family> read(Collection<ObjectNode> pods) {
+  public List<Family> read(Collection<Pod> pods) {
     var totals = new HashMap<Map<String, String>, Double>();
     var claims = new HashMap<Map<String, String>, Path>();
     for (var pod : pods) {
-      boolean ended = List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText());
+      boolean ended = PodPhases.isEnded(pod);
       for (var volume : UsedVolumes.all(pod)) {
-        var name = volume.path("name").asText();
-        var ofDriver = volumes.csi().driver(Metadata.uid(pod), name).map(StorageOperations::ofDriver);
+        var name = volume.name();
+        var ofDriver = volumes.csi().driver(pod.uid(), name).map(StorageOperations::ofDriver);
         ofDriver.or(() -> volumes.plugin(pod, volume)).ifPresent(plugin -> {
           var place = ofDriver.isPresent() ? Optional.<Path>empty() : volumes.prepared(pod, volume);
-          boolean present = place.isPresent() || volumes.csi().isMounted(Metadata.uid(pod), name);
+          boolean present = place.isPresent() || volumes.csi().isMounted(pod.uid(), name);
           totals.merge(state(plugin, "desired_state_of_world"), ended ? 0.0 : 1.0, Double::sum);
           totals.merge(state(plugin, "actual_state_of_world"), present ? 1.0 : 0.0, Double::sum);
-          place.filter(_ -> plugin.equals(StorageOperations.CLAIMS) && !UsedVolumes.isIn(pod, "volumeDevices", volume))
+          place.filter(_ -> plugin.equals(StorageOperations.CLAIMS) && !UsedVolumes.isDevice(pod, volume))
               .ifPresent(data -> claims.put(labels(pod, Claim.name(pod, volume)), data));
         });
       }
@@ -67,16 +67,16 @@ public final class VolumeMetrics {
     return families;
   }
 
-  private static Map<String, String> labels(ObjectNode pod, String claim) {
-    return Map.of("namespace", Metadata.namespace(pod), "persistentvolumeclaim", claim);
+  private static Map<String, String> labels(Pod pod, String claim) {
+    return Map.of("namespace", pod.namespace(), "persistentvolumeclaim", claim);
   }
 
   /** What drivers and NFS servers report about claims. */
-  private Map<Map<String, String>, VolumeStats> reported(Collection<ObjectNode> pods) {
+  private Map<Map<String, String>, VolumeStats> reported(Collection<Pod> pods) {
     var measured = volumes.measured(pods);
     var reported = new HashMap<Map<String, String>, VolumeStats>();
     for (var pod : pods) {
-      measured.getOrDefault(Metadata.uid(pod), List.of())
+      measured.getOrDefault(pod.uid(), List.of())
           .forEach(volume -> volume.claim().ifPresent(claim -> reported.put(labels(pod, claim), volume.stats())));
     }
     return reported;

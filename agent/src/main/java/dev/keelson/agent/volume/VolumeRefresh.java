@@ -1,18 +1,18 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,45 +28,45 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
    */
   void updateAll(Duration turn) throws InterruptedException {
     for (var pod : updates.pods()) {
-      if (busy.tryLock(Metadata.uid(pod))) {
+      if (busy.tryLock(pod.uid())) {
         var _ = Thread.ofVirtual().name("volume update").start(() -> updateAndUnlock(pod)).join(turn);
       }
     }
   }
 
-  void update(ObjectNode pod) {
+  void update(Pod pod) {
     if (nfs.isMounting(PodDirectory.of(pods, pod))) {
       return; // all other pods would wait for its server; the periodic round makes up for it
     }
     try {
-      busy.lock(Metadata.uid(pod));
+      busy.lock(pod.uid());
       updateAndUnlock(pod);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void updateAndUnlock(ObjectNode pod) {
+  private void updateAndUnlock(Pod pod) {
     try {
-      if (Files.isDirectory(PodDirectory.of(pods, pod).directory()) && !removal.isPending(Metadata.uid(pod))) {
+      if (Files.isDirectory(PodDirectory.of(pods, pod).directory()) && !removal.isPending(pod.uid())) {
         all(PodDirectory.of(pods, pod), pod);
       } else { // it has gone meanwhile, or is not there yet
-        updates.forget(Metadata.uid(pod));
+        updates.forget(pod.uid());
       }
     } finally {
-      busy.unlock(Metadata.uid(pod));
+      busy.unlock(pod.uid());
     }
   }
 
   /** What cannot be read now stays as it is, whatever the reason: the pod's other volumes wait behind it. */
-  private void all(PodDirectory directory, ObjectNode pod) {
+  private void all(PodDirectory directory, Pod pod) {
     for (var volume : UsedVolumes.all(pod)) {
       try {
         kinds.of(volume).refresh(directory, pod, volume);
       } catch (Unreachable away) {
-        LOG.atDebug().addKeyValue("pod", Metadata.uid(pod)).log("A volume was not updated: {}", away.getMessage());
+        LOG.atDebug().addKeyValue("pod", pod.uid()).log("A volume was not updated: {}", away.getMessage());
       } catch (ConfigFailure | IOException | RuntimeException failed) {
-        var failure = VolumeFailure.of(volume.path("name").asText(), failed);
+        var failure = VolumeFailure.of(volume.name(), failed);
         reporting.record(pod, EventType.WARNING, failure.reason(), failure.text());
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
@@ -78,15 +78,15 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   void renewTokens() throws IOException, InterruptedException {
     var failures = new ArrayList<String>();
     for (var pod : updates.pods()) {
-      busy.lock(Metadata.uid(pod));
+      busy.lock(pod.uid());
       try {
-        if (!removal.isPending(Metadata.uid(pod))) {
+        if (!removal.isPending(pod.uid())) {
           tokens(PodDirectory.of(pods, pod), pod);
         }
       } catch (ConfigFailure | IOException | RuntimeException failed) {
-        failures.add("pod " + Metadata.name(pod) + " keeps its token: " + failed.getMessage());
+        failures.add("pod " + pod.name() + " keeps its token: " + failed.getMessage());
       } finally {
-        busy.unlock(Metadata.uid(pod));
+        busy.unlock(pod.uid());
       }
     }
     if (!failures.isEmpty()) {
@@ -95,13 +95,13 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   }
 
   /** Only the volumes with service account tokens. Throws if one keeps its old token. */
-  private void tokens(PodDirectory directory, ObjectNode pod) throws ConfigFailure, IOException, InterruptedException {
-    if (List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText())) {
+  private void tokens(PodDirectory directory, Pod pod) throws ConfigFailure, IOException, InterruptedException {
+    if (PodPhases.isEnded(pod)) {
       return;
     }
     try {
       for (var volume : UsedVolumes.all(pod)) {
-        if (volume.findValue("serviceAccountToken") != null
+        if (volume.projected().sources().stream().anyMatch(VolumeProjection::hasServiceAccountToken)
             && Files.isDirectory(kinds.of(volume).place(directory, volume))) {
           kinds.of(volume).refresh(directory, pod, volume);
         }

@@ -1,14 +1,13 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.mount.CsiVolumes;
 import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.Space;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +22,13 @@ import java.util.Optional;
 record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, NfsStatistics nfsStatistics,
     Linux linux, StorageOperations operations) {
   /** Kubelet's name for the type of a volume that has no driver. */
-  Optional<String> plugin(ObjectNode pod, JsonNode volume) {
+  Optional<String> plugin(Pod pod, Volume volume) {
     return nfs.has(PodDirectory.of(pods, pod), volume) ? Optional.of(StorageOperations.NFS)
         : StorageOperations.plugin(volume);
   }
 
   /** Where a volume is; empty unless it is set up. */
-  Optional<Path> prepared(ObjectNode pod, JsonNode volume) {
+  Optional<Path> prepared(Pod pod, Volume volume) {
     try {
       var directory = PodDirectory.of(pods, pod);
       var place = kinds.of(volume).place(directory, volume);
@@ -41,16 +40,16 @@ record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, N
     }
   }
 
-  Map<String, List<MeasuredVolume>> measured(Collection<ObjectNode> known) {
+  Map<String, List<MeasuredVolume>> measured(Collection<Pod> known) {
     var statistics = new HashMap<String, Map<String, VolumeStats>>();
     csi.statistics().forEach((uid, byName) -> statistics.put(uid, new HashMap<>(byName)));
     nfsStatistics.of(known)
         .forEach((key, stats) -> statistics.computeIfAbsent(key.podUid(), _ -> new HashMap<>()).put(key.name(), stats));
     var measured = new HashMap<String, List<MeasuredVolume>>();
     for (var pod : known) {
-      statistics.getOrDefault(Metadata.uid(pod), Map.of()).forEach((name, stats) -> {
-        var claim = UsedVolumes.named(pod, name).filter(Claim::isClaim).map(volume -> Claim.name(pod, volume));
-        measured.computeIfAbsent(Metadata.uid(pod), _ -> new ArrayList<>()).add(new MeasuredVolume(name, claim, stats));
+      statistics.getOrDefault(pod.uid(), Map.of()).forEach((name, stats) -> {
+        var claim = pod.spec().volumes().find(name).filter(Claim::isClaim).map(volume -> Claim.name(pod, volume));
+        measured.computeIfAbsent(pod.uid(), _ -> new ArrayList<>()).add(new MeasuredVolume(name, claim, stats));
       });
     }
     return measured;

@@ -1,7 +1,5 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.CsiDrivers;
 import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.agent.csi.mount.CsiVolumes;
@@ -17,7 +15,8 @@ import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
@@ -144,17 +143,17 @@ public final class Volumes implements AutoCloseable {
    * Makes the volumes that a pod's own containers use and that are not there yet. What fails may be there when this is
    * tried again.
    */
-  public void prepare(ObjectNode pod) throws VolumeFailure, InterruptedException {
+  public void prepare(Pod pod) throws VolumeFailure, InterruptedException {
     checkNode();
-    busy.lock(Metadata.uid(pod));
+    busy.lock(pod.uid());
     try {
-      removal.cancel(Metadata.uid(pod)); // a static pod returns with the same uid
-      updates.making(Metadata.uid(pod), pod);
+      removal.cancel(pod.uid()); // a static pod returns with the same uid
+      updates.making(pod.uid(), pod);
       for (var volume : UsedVolumes.atStart(pod)) {
         setup.prepare(pod, volume);
       }
     } finally {
-      busy.unlock(Metadata.uid(pod));
+      busy.unlock(pod.uid());
     }
     setup.awaitDrivers(pod, UsedVolumes.atStart(pod), DRIVER_WAIT); // without the lock, which token renewal needs
   }
@@ -166,7 +165,7 @@ public final class Volumes implements AutoCloseable {
   }
 
   /** The CSI and NFS volumes whose usage is known, by the uids of these pods. Waits two seconds at most. */
-  public Map<String, List<MeasuredVolume>> measured(Collection<ObjectNode> known) {
+  public Map<String, List<MeasuredVolume>> measured(Collection<Pod> known) {
     return statistics.measured(known);
   }
 
@@ -179,10 +178,10 @@ public final class Volumes implements AutoCloseable {
    *
    * @param environment its variables, for {@code subPathExpr}
    */
-  public List<MountPoint> mounts(ObjectNode pod, JsonNode container, Map<String, String> environment)
+  public List<MountPoint> mounts(Pod pod, Container container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
     checkNode();
-    busy.lock(Metadata.uid(pod));
+    busy.lock(pod.uid());
     try {
       var added = UsedVolumes.addedBy(pod, container);
       for (var volume : added) {
@@ -191,23 +190,23 @@ public final class Volumes implements AutoCloseable {
       setup.awaitDrivers(pod, added, ADDED_DRIVER_WAIT);
       return setup.mounts(pod, container, environment);
     } finally {
-      busy.unlock(Metadata.uid(pod));
+      busy.unlock(pod.uid());
     }
   }
 
   /** A container's raw block volumes, after its {@link #mounts}. */
-  public List<BlockDevice> devices(ObjectNode pod, JsonNode container) throws VolumeFailure, InterruptedException {
+  public List<BlockDevice> devices(Pod pod, Container container) throws VolumeFailure, InterruptedException {
     return setup.devices(pod, container);
   }
 
   /** Reads the files that {@code fileKeyRef}s name, from the pod's {@code emptyDir} volumes. */
-  public EnvFile.Reader envFiles(ObjectNode pod) {
+  public EnvFile.Reader envFiles(Pod pod) {
     return new EnvFiles(linux, PodDirectory.of(pods, pod));
   }
 
   /** The pod has changed, or was found: its files are kept up to date from now on. */
-  public void refresh(ObjectNode pod) {
-    updates.changed(Metadata.uid(pod), pod);
+  public void refresh(Pod pod) {
+    updates.changed(pod.uid(), pod);
   }
 
   /**
@@ -220,7 +219,7 @@ public final class Volumes implements AutoCloseable {
     refresh.renewTokens();
   }
 
-  private void update(ObjectNode pod) {
+  private void update(Pod pod) {
     refresh.update(pod);
   }
 
@@ -262,7 +261,7 @@ public final class Volumes implements AutoCloseable {
   }
 
   /** Why a pod has to be evicted, when one of its {@code emptyDir}s has outgrown its limit. */
-  public Optional<String> excess(ObjectNode pod) throws IOException {
+  public Optional<String> excess(Pod pod) throws IOException {
     return Usage.excess(PodDirectory.of(pods, pod), pod);
   }
 

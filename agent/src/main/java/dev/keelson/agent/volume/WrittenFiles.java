@@ -1,12 +1,12 @@
 package dev.keelson.agent.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.agent.volume.files.VersionedFiles;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class WrittenFiles implements VolumeKind {
   }
 
   @Override
-  public void prepare(PodDirectory directory, ObjectNode pod, JsonNode volume)
+  public void prepare(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
     var files = projection.files(pod, volume);
     var place = place(directory, volume);
@@ -45,27 +45,24 @@ final class WrittenFiles implements VolumeKind {
     }
   }
 
-  private static boolean isSecret(JsonNode volume) {
-    boolean secret = volume.has("secret");
-    for (var source : volume.path("projected").path("sources")) {
-      secret |= source.has("secret") || source.has("serviceAccountToken");
-    }
-    return secret;
+  private static boolean isSecret(Volume volume) {
+    return volume.hasSecret()
+        || volume.projected().sources().stream().anyMatch(each -> each.hasSecret() || each.hasServiceAccountToken());
   }
 
   @Override
-  public void refresh(PodDirectory directory, ObjectNode pod, JsonNode volume)
+  public void refresh(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
     prepare(directory, pod, volume);
   }
 
   @Override
-  public Path place(PodDirectory directory, JsonNode volume) {
-    return directory.volume(kind, volume.path("name").asText());
+  public Path place(PodDirectory directory, Volume volume) {
+    return directory.volume(kind, volume.name());
   }
 
   @Override
-  public boolean isReadOnly(JsonNode volume) {
+  public boolean isReadOnly(Volume volume) {
     return true;
   }
 

@@ -2,10 +2,11 @@ package dev.keelson.agent.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.AdmissionChecks.Refusal;
 import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,13 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class AdmissionChecksTest {
-  private static final ObjectNode NODE = Pods.json("""
+  private static final Node NODE = Node.of(Pods.json("""
       {'metadata': {'name': 'n1', 'labels': {'disk': 'ssd', 'cores': '4'}},
-       'status': {'allocatable': {'example.com/x': '0', 'cpu': '2', 'memory': '1Gi', 'pods': '3'}}}""");
+       'status': {'allocatable': {'example.com/x': '0', 'cpu': '2', 'memory': '1Gi', 'pods': '3'}}}"""));
 
-  private static final ObjectNode RUNNING = Pods.of("r", "{'requests': {'cpu': '1500m', 'memory': '512Mi'}}");
+  private static final Pod RUNNING = Pods.of("r", "{'requests': {'cpu': '1500m', 'memory': '512Mi'}}");
 
-  private static Optional<Refusal> refusal(ObjectNode pod, Pressure... pressures) {
+  private static Optional<Refusal> refusal(Pod pod, Pressure... pressures) {
     return AdmissionChecks.refusal(NODE, List.of(RUNNING), pod, Set.of(pressures));
   }
 
@@ -54,11 +55,11 @@ final class AdmissionChecksTest {
   @Test
   void a_pod_for_another_operating_system_is_rejected() {
     var pod = Pods.of("p", "{}");
-    pod.withObject("/spec/os").put("name", "linux");
+    pod.tree().withObject("/spec/os").put("name", "linux");
     assertEquals(Optional.empty(), OperatingSystem.refusal(pod));
-    pod.withObject("/spec/os").put("name", "windows");
+    pod.tree().withObject("/spec/os").put("name", "windows");
     assertEquals(Optional.of("PodOSNotSupported"), OperatingSystem.refusal(pod).map(Refusal::reason));
-    pod.withObject("/metadata/labels").put("kubernetes.io/os", "windows");
+    pod.tree().withObject("/metadata/labels").put("kubernetes.io/os", "windows");
     assertEquals(Optional.of("PodOSSelectorNodeLabelDoesNotMatch"), OperatingSystem.refusal(pod).map(Refusal::reason));
   }
 
@@ -86,7 +87,7 @@ final class AdmissionChecksTest {
         ? "'affinity': {'nodeAffinity': {'requiredDuringSchedulingIgnoredDuringExecution':"
             + " {'nodeSelectorTerms': [" + desired + "]}}}"
         : desired;
-    var refused = refusal(Pods.json("{'metadata': {'uid': 'p'}, 'spec': {'containers': []," + spec + "}}"));
+    var refused = refusal(Pods.pod("{'metadata': {'uid': 'p'}, 'spec': {'containers': []," + spec + "}}"));
     assertEquals(taken ? Optional.empty() : Optional.of("NodeAffinity"), refused.map(Refusal::reason));
   }
 
@@ -99,8 +100,8 @@ final class AdmissionChecksTest {
         AdmissionChecks.refusal(NODE, List.of(first), withPort("'hostPort': 80, 'protocol': 'UDP'"), Set.of()));
   }
 
-  private static ObjectNode withPort(String port) {
-    return Pods.json("{'metadata': {'uid': 'p'}, 'spec': {'containers': [{'name': 'c', 'ports': [{" + port + "}]}]}}");
+  private static Pod withPort(String port) {
+    return Pods.pod("{'metadata': {'uid': 'p'}, 'spec': {'containers': [{'name': 'c', 'ports': [{" + port + "}]}]}}");
   }
 
   @Test
@@ -111,7 +112,7 @@ final class AdmissionChecksTest {
         refusal(idle, Pressure.MEMORY));
     assertEquals(Optional.empty(), refusal(modest, Pressure.MEMORY));
     assertEquals(Optional.of("Evicted"), refusal(modest, Pressure.DISK).map(Refusal::reason));
-    idle.withObject("/spec").put("priority", 2_000_001_000);
+    idle.tree().withObject("/spec").put("priority", 2_000_001_000);
     assertEquals(Optional.empty(), refusal(idle, Pressure.DISK, Pressure.MEMORY));
   }
 }

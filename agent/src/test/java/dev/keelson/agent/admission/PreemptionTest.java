@@ -3,8 +3,9 @@ package dev.keelson.agent.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Pods;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,23 +15,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class PreemptionTest {
   private static final int CLUSTER_CRITICAL = 2_000_000_000;
-  private static final List<ObjectNode> RUNNING = List.of(Pods.of("idle", "{}"),
+  private static final List<Pod> RUNNING = List.of(Pods.of("idle", "{}"),
       Pods.of("small", "{'requests': {'cpu': '100m'}}"), Pods.of("large", "{'requests': {'cpu': '400m'}}"),
       Pods.of("fixed", "{'requests': {'cpu': '1', 'memory': '1Mi'}, 'limits': {'cpu': '1', 'memory': '1Mi'}}"),
       pod("vital", "500m", CLUSTER_CRITICAL));
 
-  private static ObjectNode node(int pods) {
-    return Pods.json("{'status': {'allocatable': {'cpu': '2', 'memory': '1Gi', 'pods': '" + pods + "'}}}");
+  private static Node node(int pods) {
+    return Node.of(Pods.json("{'status': {'allocatable': {'cpu': '2', 'memory': '1Gi', 'pods': '" + pods + "'}}}"));
   }
 
-  private static ObjectNode pod(String name, String cpu, int priority) {
+  private static Pod pod(String name, String cpu, int priority) {
     var pod = Pods.of(name, "{'requests': {'cpu': '" + cpu + "'}}");
-    pod.withObject("/spec").put("priority", priority);
+    pod.tree().withObject("/spec").put("priority", priority);
     return pod;
   }
 
-  private static String victims(int pods, ObjectNode pod) {
-    return Preemption.victims(node(pods), RUNNING, pod).stream().map(each -> each.at("/metadata/name").asText())
+  private static String victims(int pods, Pod pod) {
+    return Preemption.victims(node(pods), RUNNING, pod).stream().map(each -> each.json().at("/metadata/name").asText())
         .sorted().collect(Collectors.joining(" "));
   }
 
@@ -45,7 +46,7 @@ final class PreemptionTest {
   void only_critical_and_static_pods_preempt() {
     var pod = pod("p", "100m", CLUSTER_CRITICAL - 1);
     assertEquals("", victims(9, pod));
-    pod.withObject("/metadata/annotations").put("kubernetes.io/config.source", "file");
+    pod.tree().withObject("/metadata/annotations").put("kubernetes.io/config.source", "file");
     assertEquals("small", victims(9, pod));
   }
 

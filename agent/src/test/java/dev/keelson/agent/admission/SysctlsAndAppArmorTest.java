@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class SysctlsAndAppArmorTest {
   private static String sysctl(String name, String more, String... allowed) {
-    return new Sysctls(List.of(allowed)).refusal(Pods.json(
+    return new Sysctls(List.of(allowed)).refusal(Pods.pod(
         "{'spec': {" + more + "'securityContext': {'sysctls': [{'name': '" + name + "', 'value': '1'}]}}}"))
         .map(refusal -> refusal.reason() + ": " + refusal.message()).orElse("taken");
   }
@@ -48,15 +48,15 @@ final class SysctlsAndAppArmorTest {
 
   @Test
   void a_pod_that_is_to_be_confined_needs_a_machine_that_does_it() {
-    var pod = Pods.json("{'spec': {'securityContext': {'appArmorProfile': {'type': 'RuntimeDefault'}},"
+    var pod = Pods.pod("{'spec': {'securityContext': {'appArmorProfile': {'type': 'RuntimeDefault'}},"
         + " 'containers': [{'name': 'c'}]}}");
     assertEquals(Optional.of(
         new Refusal("AppArmor", "Cannot enforce AppArmor: AppArmor is not enabled on the host")),
         AppArmor.refusal(false, pod));
     assertEquals(Optional.empty(), AppArmor.refusal(true, pod));
-    assertTrue(AppArmor.refusal(false, Pods.json("{'metadata': {'annotations': {'container.apparmor.security.beta"
+    assertTrue(AppArmor.refusal(false, Pods.pod("{'metadata': {'annotations': {'container.apparmor.security.beta"
         + ".kubernetes.io/c': 'localhost/web'}}, 'spec': {'containers': [{'name': 'c'}]}}")).isPresent());
-    assertEquals(Optional.empty(), AppArmor.refusal(false, Pods.json(
+    assertEquals(Optional.empty(), AppArmor.refusal(false, Pods.pod(
         "{'spec': {'securityContext': {'appArmorProfile': {'type': 'RuntimeDefault'}},"
         + " 'containers': [{'name': 'c', 'securityContext': {'appArmorProfile': {'type': 'Unconfined'}}}]}}")));
   }

@@ -29,25 +29,25 @@ final class ContainerResourcesTest {
   void a_container_gets_what_kubelet_gives_it(String resources, long shares, long quota, long memory, int oom) {
     var pod = Pods.of("p", resources);
     assertEquals(new ContainerResources(shares, quota, 100_000, memory, oom, Map.of(), Map.of()),
-        ContainerResources.of(pod, pod.at("/spec/containers/0"), MACHINE));
+        ContainerResources.of(pod, pod.spec().containers().get(0), MACHINE));
   }
 
   @Test
   void a_container_without_limits_has_those_of_its_pod_and_a_share_of_its_request() {
     var pod = Pods.of("p", "{}", "{'requests': {'memory': '2Gi'}, 'limits': {'cpu': '500m'}}");
-    pod.withObject("/spec/resources/limits").put("cpu", "1").put("memory", "8Gi");
-    pod.withObject("/spec/resources/requests").put("memory", "6Gi");
+    pod.tree().withObject("/spec/resources/limits").put("cpu", "1").put("memory", "8Gi");
+    pod.tree().withObject("/spec/resources/requests").put("memory", "6Gi");
     assertEquals(new ContainerResources(1024, 100_000, 100_000, 8L << 30, 916, Map.of(), Map.of()),
-        ContainerResources.of(pod, pod.at("/spec/containers/0"), MACHINE));
+        ContainerResources.of(pod, pod.spec().containers().get(0), MACHINE));
     assertEquals(new ContainerResources(512, 50_000, 100_000, 8L << 30, 831, Map.of(), Map.of()),
-        ContainerResources.of(pod, pod.at("/spec/containers/1"), MACHINE));
+        ContainerResources.of(pod, pod.spec().containers().get(1), MACHINE));
   }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({"system-node-critical, -997", "system-cluster-critical, 1000"})
   void what_keeps_the_node_going_is_ended_last(String priorityClass, int oom) {
     var pod = Pods.of("p", "{}");
-    pod.withObject("/spec").put("priorityClassName", priorityClass);
-    assertEquals(oom, ContainerResources.of(pod, pod.at("/spec/containers/0"), MACHINE).oomScoreAdj());
+    pod.tree().withObject("/spec").put("priorityClassName", priorityClass);
+    assertEquals(oom, ContainerResources.of(pod, pod.spec().containers().get(0), MACHINE).oomScoreAdj());
   }
 }

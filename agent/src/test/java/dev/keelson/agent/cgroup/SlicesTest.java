@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.Removal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SlicesTest {
   private static final String UNIT = "kubepods-burstable-pod0a_1b.slice";
   private static final String PATH = "kubepods.slice/kubepods-burstable.slice/" + UNIT;
-  private static final ObjectNode POD =
+  private static final Pod POD =
       Pods.defaulted("0a-1b", "{'requests': {'cpu': '100m'}, 'limits': {'cpu': '125m', 'memory': '64Mi'}}");
 
   private final List<String> calls = new ArrayList<>();

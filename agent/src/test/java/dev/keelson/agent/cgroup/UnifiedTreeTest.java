@@ -48,7 +48,7 @@ final class UnifiedTreeTest {
 
   private static LinuxContainerResources sentToRuntime(PodCgroups groups) throws ConfigFailure {
     var pod = Pods.defaulted("g", LIMITS);
-    var container = pod.at("/spec/containers/0");
+    var container = pod.spec().containers().get(0);
     return new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), List.of())
         .config(LinuxContainerSecurityContext.getDefaultInstance(), groups.resources(pod, container, 1 << 30))
         .getLinux().getResources();
@@ -83,7 +83,7 @@ final class UnifiedTreeTest {
       String cpu, String memory, boolean differs, String decreases) throws Exception {
     var groups = open("cpu memory pids");
     var pod = Pods.defaulted("g", "{'limits': {'cpu': '955m', 'memory': '64Mi'}}");
-    var asked = groups.resources(pod, pod.at("/spec/containers/0"), 1 << 30);
+    var asked = groups.resources(pod, pod.spec().containers().get(0), 1 << 30);
     group("kubepods/podg/c1");
     Files.writeString(root.resolve("kubepods/podg/c1/cpu.max"), cpu);
     Files.writeString(root.resolve("kubepods/podg/c1/memory.max"), memory);

@@ -14,6 +14,9 @@ import dev.keelson.agent.csi.proto.NodeStageVolumeRequest;
 import dev.keelson.agent.csi.proto.NodeUnpublishVolumeRequest;
 import dev.keelson.agent.csi.proto.NodeUnstageVolumeRequest;
 import dev.keelson.agent.volume.VolumeFailure;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +93,7 @@ final class CsiFailuresTest {
     var preparation = node.prepareInBackground(pod);
     driver.next(NodeStageVolumeRequest.class);
     node.volumes.renewTokens();
-    node.volumes.prepare(pod("u2", "'csi': {'driver': 'disk.example.com'}"));
+    node.volumes.prepare(Pod.of(pod("u2", "'csi': {'driver': 'disk.example.com'}")));
     abandon(preparation);
     node.volumes.remove("u1");
     assertEquals(List.of("NodePublishVolume"), driver.called());
@@ -99,7 +102,7 @@ final class CsiFailuresTest {
 
   @Test
   void a_volume_stays_in_use_until_it_is_unpublished_and_unstaged() throws Exception {
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     driver.faults.put("NodeUnpublishVolume", Status.INTERNAL.withDescription("busy"));
     assertEquals("UnmountVolume.TearDown failed for volume \"pv\" : rpc error: code = Internal desc = busy",
         assertThrows(VolumeFailure.class, () -> node.volumes.unpublish("u1")).text());
@@ -122,7 +125,7 @@ final class CsiFailuresTest {
   @ParameterizedTest
   @CsvSource({"true", "false"})
   void data_that_a_driver_has_left_is_never_deleted(boolean recorded) throws Exception {
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     var data = Files.writeString(node.target("u1").resolve("data"), "x");
     if (recorded) {
       assertTrue(assertThrows(VolumeFailure.class, () -> node.volumes.unpublish("u1")).text()
@@ -137,11 +140,11 @@ final class CsiFailuresTest {
 
   @Test
   void a_restarted_agent_needs_no_api_to_restart_containers_and_to_unmount() throws Exception {
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     node.api.away = true;
     node.restart();
     assertEquals(node.target("u1").toString(),
-        node.volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of()).getFirst().hostPath());
+        node.volumes.mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of()).getFirst().hostPath());
     node.volumes.removeOthers(List.of());
     node.register();
     assertEquals(node.target("u1").toString(), driver.next(NodeUnpublishVolumeRequest.class).getTargetPath());
@@ -152,10 +155,10 @@ final class CsiFailuresTest {
 
   @Test
   void a_restarted_agent_reports_its_volumes_and_confirms_their_mounts_silently() throws Exception {
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     node.restart();
     node.api.put(NODES, "n1", "{'status': {'volumesInUse': ['stale']}}");
-    node.volumes.drivers().nodeChanged(Optional.empty(), Optional.of((ObjectNode) node.api.read(NODES, "n1")));
+    node.volumes.drivers().nodeChanged(Optional.empty(), Optional.of(Node.of(node.api.read(NODES, "n1"))));
     node.api.await(NODES, "n1", _ -> node.isInUse());
     node.volumes.removeOthers(List.of("u1"));
     node.update(pod);
@@ -167,7 +170,7 @@ final class CsiFailuresTest {
 
   @Test
   void after_a_reboot_a_pod_waits_until_its_volume_is_mounted_again() throws Exception {
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     node.restart();
     var preparation = node.prepareInBackground(pod);
     node.events.take();

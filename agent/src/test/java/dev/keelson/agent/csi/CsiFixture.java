@@ -11,6 +11,7 @@ import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.Volumes;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ final class CsiFixture implements AutoCloseable {
   Future<Void> prepareInBackground(ObjectNode pod) {
     var current = volumes;
     var task = new FutureTask<Void>(() -> {
-      current.prepare(pod);
+      current.prepare(Pod.of(pod));
       return null;
     });
     Thread.ofVirtual().start(task);
@@ -96,7 +97,7 @@ final class CsiFixture implements AutoCloseable {
   void update(ObjectNode pod) {
     var changed = pod.deepCopy();
     changed.withObject("/metadata/annotations").put("change", Integer.toString(++changes));
-    volumes.refresh(changed);
+    volumes.refresh(Pod.of(changed));
   }
 
   Path target(String uid) {

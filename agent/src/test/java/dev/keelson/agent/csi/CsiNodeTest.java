@@ -9,10 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.proto.Topology;
 import dev.keelson.agent.plugin.Plugin;
-import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -52,7 +51,7 @@ final class CsiNodeTest {
   }
 
   private void nodeAppears() {
-    drivers.nodeChanged(Optional.empty(), Optional.of((ObjectNode) api.read(NODES, "n1")));
+    drivers.nodeChanged(Optional.empty(), Optional.of(Node.of(api.read(NODES, "n1"))));
   }
 
   @Test
@@ -60,7 +59,7 @@ final class CsiNodeTest {
     api.put(CSI_NODES, "n1", "{'metadata': {'ownerReferences': [{'uid': 'former'}]}}");
     nodeAppears();
     api.await(NODES, "n1",
-        node -> VolumeAnnotations.get(node, "volumes.kubernetes.io/controller-managed-attach-detach").equals("true"));
+        node -> Node.of(node).annotation("volumes.kubernetes.io/controller-managed-attach-detach").equals("true"));
     assertEquals(json("""
         {'name': 'n1', 'ownerReferences': [{'apiVersion': 'v1', 'kind': 'Node', 'name': 'n1', 'uid': 'n1-uid'}],
          'annotations': {
@@ -74,13 +73,13 @@ final class CsiNodeTest {
     assertEquals(Optional.empty(), drivers.register(driver.plugin));
     assertEquals(json("{'name': 'disk.example.com', 'nodeID': 'id-1', 'topologyKeys': ['example.com/zone'],"
         + " 'allocatable': {'count': 3}}"), api.read(CSI_NODES, "n1").at("/spec/drivers/0"));
-    assertEquals("{\"disk.example.com\":\"id-1\"}", VolumeAnnotations.get(api.read(NODES, "n1"), IDS));
+    assertEquals("{\"disk.example.com\":\"id-1\"}", Node.of(api.read(NODES, "n1")).annotation(IDS));
     assertEquals(Optional.empty(), drivers.register(second));
     drivers.deregister(driver.plugin);
     assertEquals(second, drivers.require(FakeDriver.NAME));
 
     drivers.deregister(second);
-    var node = api.await(NODES, "n1", found -> VolumeAnnotations.get(found, IDS).isEmpty());
+    var node = api.await(NODES, "n1", found -> Node.of(found).annotation(IDS).isEmpty());
     assertEquals(json("{'example.com/zone': 'a'}"), node.at("/metadata/labels"));
     assertEquals(0, api.read(CSI_NODES, "n1").at("/spec/drivers").size());
   }

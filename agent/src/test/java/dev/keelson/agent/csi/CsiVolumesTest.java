@@ -26,6 +26,8 @@ import dev.keelson.agent.volume.BlockDevice;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.agent.volume.VolumeMetrics;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +70,7 @@ final class CsiVolumesTest {
     node.volume("{'mountOptions': ['noatime'], 'csi': {'fsType': 'xfs', 'volumeAttributes': {'a': 'b'},"
         + " 'nodeStageSecretRef': {'name': 's', 'namespace': 'other'}}}");
     var pod = pod("u1", CLAIM);
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     var stage = driver.next(NodeStageVolumeRequest.class);
     assertEquals(node.root + "/plugins/kubernetes.io/csi/disk.example.com/" + H1_SHA + "/globalmount",
         stage.getStagingTargetPath());
@@ -82,11 +84,11 @@ final class CsiVolumesTest {
         .setVolumeCapability(stage.getVolumeCapability()).putVolumeContext("a", "b").build(),
         driver.next(NodePublishVolumeRequest.class));
     assertEquals(node.target("u1").toString(),
-        node.volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of()).getFirst().hostPath());
+        node.volumes.mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of()).getFirst().hostPath());
 
-    node.volumes.prepare(pod("u2", "'persistentVolumeClaim': {'claimName': 'c', 'readOnly': true}"));
+    node.volumes.prepare(Pod.of(pod("u2", "'persistentVolumeClaim': {'claimName': 'c', 'readOnly': true}")));
     assertTrue(driver.next(NodePublishVolumeRequest.class).getReadonly());
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     node.volumes.unpublish("u1");
     assertTrue(node.isInUse());
     node.volumes.unpublish("u2");
@@ -117,7 +119,7 @@ final class CsiVolumesTest {
     node.api.put(VOLUME_ATTACHMENTS, ATTACHMENT, "{'status': {'attached': false, 'attachError': {'errorCode': 8}}}");
     driver.info = driver.info.toBuilder().setMaxVolumesPerNode(1).build();
     assertEquals("VolumeAttachmentLimitExceeded",
-        assertThrows(VolumeFailure.class, () -> node.volumes.prepare(pod("u1", CLAIM))).reason());
+        assertThrows(VolumeFailure.class, () -> node.volumes.prepare(Pod.of(pod("u1", CLAIM)))).reason());
     assertEquals(1, node.api.read(CSI_NODES, "n1").at("/spec/drivers/0/allocatable/count").asInt());
   }
 
@@ -131,7 +133,7 @@ final class CsiVolumesTest {
     node.volume("{'accessModes': ['" + mode + "']}");
     driver.capabilities.clear();
     driver.capabilities.add(precise ? RPC.Type.SINGLE_NODE_MULTI_WRITER : RPC.Type.UNKNOWN);
-    node.volumes.prepare(pod("u1", CLAIM));
+    node.volumes.prepare(Pod.of(pod("u1", CLAIM)));
     var publish = driver.next(NodePublishVolumeRequest.class);
     assertEquals(expected, publish.getVolumeCapability().getAccessMode().getMode());
     assertEquals("", publish.getStagingTargetPath());
@@ -141,7 +143,7 @@ final class CsiVolumesTest {
   @Test
   void a_volume_for_one_pod_waits_until_the_other_has_left() throws Exception {
     node.volume("{'accessModes': ['ReadWriteOncePod']}");
-    node.volumes.prepare(pod("u1", CLAIM));
+    node.volumes.prepare(Pod.of(pod("u1", CLAIM)));
     var second = node.prepareInBackground(pod("u2", CLAIM));
     assertTrue(node.events.take().endsWith("is already in use by another pod"));
     node.volumes.unpublish("u1");
@@ -177,7 +179,7 @@ final class CsiVolumesTest {
     node.api.put(CSI_DRIVERS, "file.csi.azure.com",
         "{'spec': {'attachRequired': false}}");
     node.volumes.drivers().register(new Plugin(socket, "file.csi.azure.com", socket, List.of("1.0.0")));
-    node.volumes.prepare(pod("u1", "'azureFile': {'secretName': 's', 'shareName': 'share'}"));
+    node.volumes.prepare(Pod.of(pod("u1", "'azureFile': {'secretName': 's', 'shareName': 'share'}")));
     var stage = driver.next(NodeStageVolumeRequest.class);
     assertEquals("#s#share#v#ns", stage.getVolumeId());
     assertEquals(Map.of("key", "value"), stage.getSecretsMap());
@@ -194,7 +196,7 @@ final class CsiVolumesTest {
     int group = (int) Files.getAttribute(node.root, "unix:gid");
     var pod = pod("u1", CLAIM);
     pod.withObject("/spec/securityContext").put("fsGroup", group);
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     assertEquals(changed, (Permissions.of(node.target("u1")) & 02000) != 0);
     assertEquals(byDriver ? Integer.toString(group) : "",
         driver.next(NodeStageVolumeRequest.class).getVolumeCapability().getMount().getVolumeMountGroup());
@@ -204,16 +206,16 @@ final class CsiVolumesTest {
   void a_block_volume_is_a_device_and_is_released_by_the_next_agent() throws Exception {
     node.volume("{'volumeMode': 'Block'}");
     var pod = pod("u1", CLAIM);
-    assertTrue(assertThrows(VolumeFailure.class, () -> node.volumes.prepare(pod)).text()
+    assertTrue(assertThrows(VolumeFailure.class, () -> node.volumes.prepare(Pod.of(pod))).text()
         .endsWith("volume v has volumeMode Block, but is specified in volumeMounts"));
     var container = json("{'name': 'c', 'volumeDevices': [{'name': 'v', 'devicePath': '/dev/v'}]}");
     pod.withObject("/spec").putArray("containers").add(container);
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     var devices = node.root + "/plugins/kubernetes.io/csi/volumeDevices/";
     assertEquals(devices + "staging/pv", driver.next(NodeStageVolumeRequest.class).getStagingTargetPath());
     assertTrue(driver.next(NodePublishVolumeRequest.class).getVolumeCapability().hasBlock());
     assertEquals(List.of(new BlockDevice("/dev/v", devices + "publish/pv/u1", false)),
-        node.volumes.devices(pod, container));
+        node.volumes.devices(Pod.of(pod), Container.of(container)));
 
     node.restart();
     node.register();
@@ -234,11 +236,11 @@ final class CsiVolumesTest {
   void a_volume_is_expanded_while_in_use_or_when_it_is_mounted(boolean online) throws Exception {
     var pod = pod("u1", CLAIM);
     if (online) {
-      node.volumes.prepare(pod);
+      node.volumes.prepare(Pod.of(pod));
     }
     resize();
     node.update(pod);
-    node.volumes.prepare(pod);
+    node.volumes.prepare(Pod.of(pod));
     driver.next(NodeStageVolumeRequest.class);
     driver.next(NodePublishVolumeRequest.class);
     var expand = driver.next(NodeExpandVolumeRequest.class);
@@ -256,7 +258,7 @@ final class CsiVolumesTest {
       throws Exception {
     resize();
     driver.faults.put("NodeExpandVolume", code.toStatus());
-    node.volumes.prepare(pod("u1", CLAIM));
+    node.volumes.prepare(Pod.of(pod("u1", CLAIM)));
     var status = node.api.read(PERSISTENT_VOLUME_CLAIMS, "c").path("status");
     assertEquals(List.of("1Gi", state, "NodeResizeError"), List.of(status.at("/capacity/storage").asText(),
         status.at("/allocatedResourceStatuses/storage").asText(), status.at("/conditions/2/type").asText()));
@@ -265,11 +267,12 @@ final class CsiVolumesTest {
   @Test
   void the_metrics_have_the_drivers_statistics_and_calls() throws Exception {
     var pods = List.of(pod("u1", CLAIM));
-    node.volumes.prepare(pods.getFirst());
-    while (node.volumes.measured(pods).isEmpty()) {
+    node.volumes.prepare(Pod.of(pods.getFirst()));
+    while (node.volumes.measured(Pod.TYPE.views(pods)).isEmpty()) {
       assertFalse(Thread.interrupted(), "no statistics arrived"); // A scrape does not wait for a slow driver.
     }
-    var page = Page.of(new VolumeMetrics(node.volumes, InstantSource.system(), Runnable::run).read(pods));
+    var page = Page.of(new VolumeMetrics(node.volumes, InstantSource.system(), Runnable::run)
+        .read(Pod.TYPE.views(pods)));
     assertEquals(60, page.value("kubelet_volume_stats_available_bytes{namespace='ns',persistentvolumeclaim='c'}"));
     assertEquals(30, page.value("kubelet_volume_stats_used_bytes{namespace='ns',persistentvolumeclaim='c'}"));
     assertEquals(1, page.value("volume_manager_total_volumes{plugin_name='kubernetes.io/csi:disk.example.com',"

@@ -17,6 +17,8 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -106,7 +108,7 @@ final class DevicesTest {
   }
 
   private List<String> cdiNames(String uses) throws Exception {
-    return devices.cdiNames(pod("p1", "c"), Yaml.object("resources: {claims: [" + uses + "]}"));
+    return devices.cdiNames(Pod.of(pod("p1", "c")), Container.of(Yaml.object("resources: {claims: [" + uses + "]}")));
   }
 
   private List<String> calls() {
@@ -116,7 +118,7 @@ final class DevicesTest {
   }
 
   private String failure(ObjectNode pod) {
-    return assertThrows(DeviceFailure.class, () -> devices.prepare(pod)).text();
+    return assertThrows(DeviceFailure.class, () -> devices.prepare(Pod.of(pod))).text();
   }
 
   private void restart() throws IOException {
@@ -135,8 +137,8 @@ final class DevicesTest {
 
   @Test
   void a_claim_is_prepared_for_its_first_pod_and_unprepared_after_its_last() throws Exception {
-    devices.prepare(pod("p1", "c"));
-    devices.prepare(pod("p2", "c"));
+    devices.prepare(Pod.of(pod("p1", "c")));
+    devices.prepare(Pod.of(pod("p2", "c")));
     devices.release("p1");
     assertEquals(List.of("prepare shop/c"), calls());
     devices.release("p2");
@@ -155,17 +157,17 @@ final class DevicesTest {
 
   @Test
   void after_a_restart_containers_need_no_driver_and_a_new_sandbox_is_prepared_again() throws Exception {
-    devices.prepare(pod("p1", "c"));
+    devices.prepare(Pod.of(pod("p1", "c")));
     restart();
     assertEquals(2, cdiNames("{name: gpu}").size());
     assertEquals(List.of("prepare shop/c"), calls());
-    devices.prepare(pod("p1", "c"));
+    devices.prepare(Pod.of(pod("p1", "c")));
     assertEquals(List.of("prepare shop/c"), calls());
   }
 
   @Test
   void a_damaged_checkpoint_does_not_cost_a_container_its_devices() throws Exception {
-    devices.prepare(pod("p1", "c"));
+    devices.prepare(Pod.of(pod("p1", "c")));
     Files.writeString(directory.resolve("devices/uid-c.json"), "{\"uid\":");
     restart();
     assertEquals(2, cdiNames("{name: gpu}").size());
@@ -174,8 +176,8 @@ final class DevicesTest {
   @Test
   void the_claim_of_a_pod_that_was_deleted_meanwhile_is_unprepared_until_that_succeeds() throws Exception {
     claim("d", "gpu1", TestDriver.NAME);
-    devices.prepare(pod("p1", "c"));
-    devices.prepare(pod("p2", "d"));
+    devices.prepare(Pod.of(pod("p1", "c")));
+    devices.prepare(Pod.of(pod("p2", "d")));
     assertEquals(2, calls().size());
     restart();
     driver.error = "busy";
@@ -200,11 +202,11 @@ final class DevicesTest {
   @Test
   void a_device_is_not_prepared_for_its_next_claim_before_it_is_unprepared() throws Exception {
     claim("d", "gpu0", TestDriver.NAME);
-    devices.prepare(pod("p1", "c"));
+    devices.prepare(Pod.of(pod("p1", "c")));
     assertEquals("ResourceClaim d waits until the earlier allocation of ResourceClaim shop/c is unprepared",
         failure(pod("p2", "d")));
     devices.release("p1");
-    devices.prepare(pod("p2", "d"));
+    devices.prepare(Pod.of(pod("p2", "d")));
     assertEquals(List.of("prepare shop/c", "unprepare shop/c", "prepare shop/d"), calls());
   }
 
@@ -228,7 +230,7 @@ final class DevicesTest {
   void the_newer_instance_of_a_driver_is_called_in_its_own_version() throws Exception {
     try (var newer = new TestDriver(kubelet.registry().resolve("sub/new.sock"), "DRAPlugin", "v1beta1")) {
       assertEquals("registered", newer.nextCall());
-      devices.prepare(pod("p1", "c"));
+      devices.prepare(Pod.of(pod("p1", "c")));
       assertEquals("prepare shop/c", newer.nextCall());
     }
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,7 @@ final class EvictionFlagsTest {
     var shown = Pods.json("{}");
     policy("--eviction-hard=nodefs.available<7.5%", "--eviction-soft=memory.available<500Mi",
         "--eviction-soft-grace-period=memory.available=90s", "--eviction-max-pod-grace-period=20",
-        "--eviction-minimum-reclaim=nodefs.available=1Gi").describe(shown);
+        "--eviction-minimum-reclaim=nodefs.available=1Gi").describe(KubeletConfiguration.of(shown));
     assertEquals(Pods.json("""
         {'evictionHard': {'nodefs.available': '7.5%'}, 'evictionSoft': {'memory.available': '500Mi'},
          'evictionSoftGracePeriod': {'memory.available': '1m30s'}, 'evictionMaxPodGracePeriod': 20,

@@ -2,7 +2,6 @@ package dev.keelson.agent.eviction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.linux.Footprint;
@@ -11,6 +10,7 @@ import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.stats.PodDiskUsage;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ final class PodEvictionTest {
   /** A node whose figures are fields. */
   private static final class Node implements NodeView {
     final Map<Resource, Capacity> capacities = new EnumMap<>(Resource.class);
-    final List<ObjectNode> pods = new ArrayList<>();
+    final List<Pod> pods = new ArrayList<>();
     final Map<String, Long> used = new HashMap<>();
     long reclaimable;
 
@@ -49,14 +49,14 @@ final class PodEvictionTest {
     }
 
     @Override
-    public Collection<ObjectNode> pods() {
+    public Collection<Pod> pods() {
       return pods;
     }
 
     @Override
     public List<Victim> victims(Resource resource) {
       return pods.stream().map(pod -> {
-        long amount = used.getOrDefault(pod.at("/metadata/uid").asText(), 0L);
+        long amount = used.getOrDefault(pod.json().at("/metadata/uid").asText(), 0L);
         return new Victim(pod, new Consumption(amount, Map.of("c0", amount)));
       }).toList();
     }
@@ -68,17 +68,17 @@ final class PodEvictionTest {
     }
 
     @Override
-    public List<PodDiskUsage> written(List<ObjectNode> asked) {
+    public List<PodDiskUsage> written(List<Pod> asked) {
       return asked.stream().map(pod -> new PodDiskUsage(Map.of(),
-          new Footprint(used.getOrDefault(pod.at("/metadata/uid").asText(), 0L), 1))).toList();
+          new Footprint(used.getOrDefault(pod.json().at("/metadata/uid").asText(), 0L), 1))).toList();
     }
 
     @Override
-    public Optional<String> volumeExcess(ObjectNode pod) throws IOException {
-      if (pod.at("/metadata/uid").asText().equals("unreadable")) {
+    public Optional<String> volumeExcess(Pod pod) throws IOException {
+      if (pod.json().at("/metadata/uid").asText().equals("unreadable")) {
         throw new IOException("Input/output error");
       }
-      return pod.at("/spec/volumes").isMissingNode() ? Optional.empty() : Optional.of("a volume is full");
+      return pod.json().at("/spec/volumes").isMissingNode() ? Optional.empty() : Optional.of("a volume is full");
     }
   }
 
@@ -91,7 +91,7 @@ final class PodEvictionTest {
         "--eviction-max-pod-grace-period=" + podGraceMax);
   }
 
-  private ObjectNode pod(String uid, long usedMebi, String memoryRequest) {
+  private Pod pod(String uid, long usedMebi, String memoryRequest) {
     var pod = Pods.of(uid, "{'requests': {'memory': '" + memoryRequest + "'}}");
     node.pods.add(pod);
     node.used.put(uid, usedMebi * MEBI);
@@ -117,13 +117,13 @@ final class PodEvictionTest {
     pod("modest", 900, "1000Mi");
     pod("greedy", 600, "500Mi");
     pod("greedier", 300, "100Mi");
-    pod("important", 2_000, "100Mi").withObject("/spec").put("priority", 5);
-    pod("critical", 2_000, "0").withObject("/spec").put("priority", 2_000_000_000);
+    pod("important", 2_000, "100Mi").tree().withObject("/spec").put("priority", 5);
+    pod("critical", 2_000, "0").tree().withObject("/spec").put("priority", 2_000_000_000);
     assertEquals(List.of(new Eviction("greedier", "The node was low on resource: memory. Threshold quantity: 100Mi,"
         + " available: 99Mi. Container c0 was using 300Mi, request is 100Mi, has larger consumption of memory. ")),
         podEviction.look(now));
     assertEquals(1, Page.of(podEviction.metrics()).value("kubelet_evictions{eviction_signal='memory.available'}"));
-    node.pods.removeIf(pod -> pod.at("/metadata/uid").asText().startsWith("greed"));
+    node.pods.removeIf(pod -> pod.json().at("/metadata/uid").asText().startsWith("greed"));
     assertEquals(Optional.of("important"), victimAfter(Duration.ofSeconds(10)));
   }
 
@@ -180,7 +180,7 @@ final class PodEvictionTest {
   @CsvSource({"0, 60, 0", "20, 60, 20", "90, 60, 60", "-1, 60, 60"})
   void a_soft_eviction_limits_the_grace_period_of_the_pod(int limit, int own, int expected) throws IOException {
     podEviction = soft(limit);
-    pod("p", 10, "0").withObject("/spec").put("terminationGracePeriodSeconds", own);
+    pod("p", 10, "0").tree().withObject("/spec").put("terminationGracePeriodSeconds", own);
     node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
     victimAfter(Duration.ZERO);
     assertEquals(Duration.ofSeconds(expected), podEviction.look(now.plusSeconds(10)).getFirst().graceMax());
@@ -189,7 +189,7 @@ final class PodEvictionTest {
   @Test
   void only_a_hard_threshold_interrupts_the_grace_period_of_a_pod() throws IOException {
     podEviction = soft(600);
-    pod("p", 10, "0").withObject("/spec").put("terminationGracePeriodSeconds", 600);
+    pod("p", 10, "0").tree().withObject("/spec").put("terminationGracePeriodSeconds", 600);
     node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
     victimAfter(Duration.ZERO);
     assertEquals(Optional.of("p"), victimAfter(Duration.ofSeconds(10)));
@@ -218,7 +218,7 @@ final class PodEvictionTest {
   void who_writes_more_than_he_may_goes_even_when_there_is_room() throws IOException {
     var pod = pod("p", 3, "0");
     assertEquals(List.of(), podEviction.look(now));
-    pod.withObject("/spec").putArray("volumes")
+    pod.tree().withObject("/spec").putArray("volumes")
         .add(Pods.json("{'name': 'cache', 'emptyDir': {'sizeLimit': '2Mi'}}"));
     assertEquals(List.of(new Eviction("p", "a volume is full")), podEviction.look(now));
     var page = Page.of(podEviction.metrics());
@@ -227,7 +227,7 @@ final class PodEvictionTest {
   }
 
   private void limited(String uid) {
-    pod(uid, 3, "0").withObject("/spec").putArray("volumes")
+    pod(uid, 3, "0").tree().withObject("/spec").putArray("volumes")
         .add(Pods.json("{'name': 'cache', 'emptyDir': {'sizeLimit': '2Mi'}}"));
   }
 

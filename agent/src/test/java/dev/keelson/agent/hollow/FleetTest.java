@@ -11,6 +11,8 @@ import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ final class FleetTest {
   private final List<Report> written = new ArrayList<>();
   private final List<String> events = new ArrayList<>();
   private final Map<String, Set<String>> contents = new HashMap<>();
-  private final StoredKeys stored = (source, key) -> Optional.ofNullable(contents.get(source.field() + " " + key));
+  private final StoredKeys stored = (source, key) -> Optional.ofNullable(contents.get(source.kind() + " " + key));
   private Fleet fleet = fleet(Latency.NONE);
   private Instant now = START;
 
@@ -46,8 +48,8 @@ final class FleetTest {
 
   private void reported(ObjectKey key, Report report) {
     written.add(report);
-    var container = report.status().path("containerStatuses").path(0).path("state");
-    reports.add(key.name() + " " + report.status().path("phase").asText() + " "
+    var container = report.status().tree().path("containerStatuses").path(0).path("state");
+    reports.add(key.name() + " " + report.status().tree().path("phase").asText() + " "
         + container.fieldNames().next() + (report.remove() ? " remove" : ""));
   }
 
@@ -65,7 +67,7 @@ final class FleetTest {
   }
 
   private void seen(ObjectNode pod) {
-    fleet.podChanged(Optional.empty(), Optional.of(pod));
+    fleet.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
     after(Duration.ZERO);
   }
 
@@ -85,7 +87,7 @@ final class FleetTest {
   void without_delays_one_report_says_that_the_pod_runs() {
     seen(pod("p", "n1"));
     assertEquals("p Running running", reports());
-    assertEquals("10.128.0.2", written.getFirst().status().path("podIP").asText());
+    assertEquals("10.128.0.2", written.getFirst().status().tree().path("podIP").asText());
     assertEquals(List.of("Pulling", "Pulled", "Created", "Started"), events);
   }
 
@@ -131,7 +133,7 @@ final class FleetTest {
     assertEquals("p Running running", reports());
     after(Duration.ofSeconds(5));
     assertEquals("p Failed terminated remove", reports());
-    fleet.podChanged(Optional.of(deleted), Optional.empty());
+    fleet.podChanged(Optional.of(Pod.of(deleted)), Optional.empty());
     assertEquals(0, fleet.podCount());
   }
 
@@ -143,7 +145,7 @@ final class FleetTest {
     pod.withObjectProperty("metadata").put("deletionTimestamp", "x").put("deletionGracePeriodSeconds", 1);
     seen(pod);
     after(Duration.ofSeconds(1));
-    assertEquals(137, written.getLast().status().at("/containerStatuses/0/state/terminated/exitCode").asInt());
+    assertEquals(137, written.getLast().status().tree().at("/containerStatuses/0/state/terminated/exitCode").asInt());
   }
 
   @Test
@@ -159,7 +161,7 @@ final class FleetTest {
     seen(pod);
     reports();
     var echoed = pod.deepCopy();
-    echoed.set("status", written.getFirst().status());
+    echoed.set("status", written.getFirst().status().tree());
     seen(echoed);
     assertEquals("", reports());
   }
@@ -170,14 +172,14 @@ final class FleetTest {
     seen(pod);
     reports();
     var marked = pod.deepCopy();
-    marked.set("status", written.getFirst().status().deepCopy());
+    marked.set("status", written.getFirst().status().tree().deepCopy());
     var ready = (ObjectNode) marked.at("/status/conditions/2");
     assertEquals("Ready", ready.path("type").asText());
     ready.put("status", "False");
     seen(marked);
     assertEquals("p Running running", reports());
-    assertEquals("True", written.getLast().status().at("/conditions/2/status").asText());
-    marked.set("status", written.getLast().status());
+    assertEquals("True", written.getLast().status().tree().at("/conditions/2/status").asText());
+    marked.set("status", written.getLast().status().tree());
     seen(marked);
     assertEquals("", reports());
   }
@@ -186,7 +188,7 @@ final class FleetTest {
   void a_fleet_that_was_started_again_goes_on() {
     var pod = pod("p", "n1", "sleep", "10");
     seen(pod);
-    pod.set("status", written.getFirst().status());
+    pod.set("status", written.getFirst().status().tree());
     reports();
     fleet = fleet(Latency.NONE);
     after(Duration.ofSeconds(4));
@@ -202,7 +204,7 @@ final class FleetTest {
     seen(pod);
     var other = pod("p", "n1");
     other.withObjectProperty("metadata").put("uid", "another");
-    fleet.podChanged(Optional.of(pod), Optional.of(other));
+    fleet.podChanged(Optional.of(Pod.of(pod)), Optional.of(Pod.of(other)));
     after(Duration.ZERO);
     assertEquals(1, fleet.podCount());
     assertEquals("another", written.getLast().uid());
@@ -213,9 +215,9 @@ final class FleetTest {
     var node = new ObjectMapper().createObjectNode();
     node.putObject("metadata").put("name", "n1");
     node.putObject("spec").put("podCIDR", "10.244.7.0/24");
-    fleet.nodeChanged(Optional.of(node));
+    fleet.nodeChanged(Optional.of(Node.of(node)));
     seen(pod("p", "n1"));
-    assertEquals("10.244.7.2", written.getFirst().status().path("podIP").asText());
+    assertEquals("10.244.7.2", written.getFirst().status().tree().path("podIP").asText());
   }
 
   @Test
@@ -227,7 +229,7 @@ final class FleetTest {
     after(Duration.ofSeconds(5));
     assertEquals("p Pending waiting", reports());
     assertEquals(List.of("FailedMount"), events);
-    contents.put("configMap ns/settings", Set.of());
+    contents.put("ConfigMap ns/settings", Set.of());
     after(Duration.ofSeconds(1));
     assertEquals("p Running running", reports());
   }
@@ -237,11 +239,11 @@ final class FleetTest {
     var pod = pod("p", "n1");
     ((ObjectNode) pod.at("/spec/containers/0")).putArray("env").addObject().put("name", "E")
         .putObject("valueFrom").putObject("secretKeyRef").put("name", "s").put("key", "k");
-    contents.put("secret ns/s", Set.of("other"));
+    contents.put("Secret ns/s", Set.of("other"));
     seen(pod);
     assertEquals("{\"reason\":\"CreateContainerConfigError\",\"message\":\"couldn't find key k in Secret ns/s\"}",
-        written.getLast().status().at("/containerStatuses/0/state/waiting").toString());
-    contents.put("secret ns/s", Set.of("k"));
+        written.getLast().status().tree().at("/containerStatuses/0/state/waiting").toString());
+    contents.put("Secret ns/s", Set.of("k"));
     after(Duration.ofMinutes(1));
     assertTrue(reports().endsWith("p Running running"));
   }
@@ -251,13 +253,13 @@ final class FleetTest {
     var pod = pod("p", "n1");
     ((ObjectNode) pod.at("/spec/containers/0")).putObject("readinessProbe").putObject("exec");
     seen(pod);
-    assertTrue(written.getLast().status().at("/containerStatuses/0/ready").asBoolean());
+    assertTrue(written.getLast().status().tree().at("/containerStatuses/0/ready").asBoolean());
     for (boolean ready : new boolean[] {false, true}) {
       pod = pod.deepCopy();
       pod.withObjectProperty("metadata").withObjectProperty("annotations")
           .put("hollow.keelson.dev/ready", String.valueOf(ready));
       seen(pod);
-      assertEquals(ready, written.getLast().status().at("/containerStatuses/0/ready").asBoolean());
+      assertEquals(ready, written.getLast().status().tree().at("/containerStatuses/0/ready").asBoolean());
     }
   }
 
@@ -275,7 +277,7 @@ final class FleetTest {
     fleet = fleet(new Latency(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 1));
     seen(pod("p", "n1"));
     assertEquals("ErrImagePull",
-        written.getLast().status().at("/containerStatuses/0/state/waiting/reason").asText());
+        written.getLast().status().tree().at("/containerStatuses/0/state/waiting/reason").asText());
     assertFalse(events.contains("Started"));
     assertTrue(events.contains("Failed"));
   }
@@ -296,6 +298,6 @@ final class FleetTest {
     ((ObjectNode) pod.at("/spec/containers/0")).putObject("readinessProbe").putObject("exec").putArray("command")
         .add("sh").add("-c").add(command);
     seen(pod);
-    assertEquals(ready, written.getLast().status().at("/containerStatuses/0/ready").asBoolean());
+    assertEquals(ready, written.getLast().status().tree().at("/containerStatuses/0/ready").asBoolean());
   }
 }

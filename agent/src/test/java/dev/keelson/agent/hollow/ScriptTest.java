@@ -3,6 +3,7 @@ package dev.keelson.agent.hollow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.orchestrator.types.core.v1.Container;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ final class ScriptTest {
     for (var word : words) {
       command.add(word);
     }
-    var script = Script.of(container, USUAL, ends);
+    var script = Script.of(Container.of(container), USUAL, ends);
     return script.time().map(time -> time.toMillis() + " " + script.exitCode()).orElse("for ever");
   }
 

@@ -3,9 +3,9 @@ package dev.keelson.agent.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.NodeInfo.Machine;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ final class NodeReportTest {
   }
 
   private static ObjectNode status(NodeInfo info, List<NodeImage> images) {
-    return NodeReport.status(LiveNode.hollow(info), images, JsonNodeFactory.instance.arrayNode());
+    return NodeReport.status(LiveNode.hollow(info), images, List.of()).tree();
   }
 
   @Test
@@ -46,10 +46,10 @@ final class NodeReportTest {
   @Test
   void a_new_node_has_its_taints() {
     var info = new NodeInfo("n1", List.of("172.16.0.1"), Map.of(), Map.of(),
-        List.of(new Taint("a", "b", "NoSchedule"), new Taint("c", "", "NoExecute")), "",
+        List.of(new InitialTaint("a", "b", "NoSchedule"), new InitialTaint("c", "", "NoExecute")), "",
         new NodeInfo.Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     assertEquals("[{'key':'a','value':'b','effect':'NoSchedule'},{'key':'c','effect':'NoExecute'}]",
-        NodeReport.node(LiveNode.hollow(info), JsonNodeFactory.instance.objectNode()).at("/spec/taints").toString()
+        NodeReport.node(LiveNode.hollow(info), NodeStatus.empty()).json().at("/spec/taints").toString()
             .replace('"', '\''));
   }
 }

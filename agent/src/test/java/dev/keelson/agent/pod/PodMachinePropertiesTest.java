@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class PodMachinePropertiesTest {
       answerAll(story, open);
     }
     assertTrue(story.run().isRemovable(), () -> "never ends: " + story.run());
-    assertTrue(List.of(Phase.SUCCEEDED, Phase.FAILED).contains(story.run().phase()));
+    assertTrue(List.of(PodPhase.SUCCEEDED, PodPhase.FAILED).contains(story.run().phase()));
     assertEquals(Optional.empty(), story.run().wakeAt());
   }
 
@@ -66,7 +67,7 @@ final class PodMachinePropertiesTest {
       story.after(RetryDelay.LONGEST.toSeconds());
     }
     assertEquals("True", story.condition("Ready"), () -> story.run().toString());
-    assertEquals(Phase.RUNNING, story.run().phase());
+    assertEquals(PodPhase.RUNNING, story.run().phase());
   }
 
   private static String spec(RandomGenerator random, String policy, boolean mortal) {
@@ -167,8 +168,8 @@ final class PodMachinePropertiesTest {
   /** For an answer, for time to pass, or for a container to end. */
   private static boolean isWaitingForSomething(PodRun run) {
     return run.stage() instanceof Stage.Preparing || run.wakeAt().isPresent() || run.containers().stream()
-        .anyMatch(each -> each.isAlive() || each.state() instanceof ContainerState.Fetching
-            || each.state() instanceof ContainerState.Creating);
+        .anyMatch(each -> each.isAlive() || each.state() instanceof RunState.Fetching
+            || each.state() instanceof RunState.Creating);
   }
 
   private static int rank(Stage stage) {

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -222,7 +223,7 @@ final class PodMachineTest {
     var story = Story.single("Always").sandboxed().starts("c");
     story.asked();
     story.pod.set("spec", Story.json("{'containers': [{'name': 'c', 'image': 'nginx:2'}]}"));
-    assertEquals("halt c 30", story.receives(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
+    assertEquals("halt c 30", story.receives(new Signal.SpecChanged(RunSpec.of(Pod.of(story.pod)))).asked());
     story.exits("c", 0).after(0);
     assertEquals("fetch c", story.asked());
     assertEquals("Running c=running+x1", story.starts("c").shown());
@@ -232,7 +233,7 @@ final class PodMachineTest {
   void a_new_image_replaces_what_was_just_being_started() {
     var story = Story.single("Always").sandboxed().receives(new Signal.ImagePulled("c", Optional.empty()));
     story.pod.set("spec", Story.json("{'containers': [{'name': 'c', 'image': 'nginx:2'}]}"));
-    story.receives(new Signal.SpecChanged(PodSpec.of(story.pod)));
+    story.receives(new Signal.SpecChanged(RunSpec.of(Pod.of(story.pod))));
     story.asked();
     assertEquals("halt c 30", story.receives(new Signal.Started("c", new Instance("id", "nginx", "digest"))).asked());
     story.exits("c", 0).after(0);
@@ -246,7 +247,7 @@ final class PodMachineTest {
     story.after(2);
     story.asked();
     story.pod.set("spec", Story.json("{'containers': [{'name': 'c', 'image': 'nginx:2'}]}"));
-    assertEquals("fetch c", story.receives(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
+    assertEquals("fetch c", story.receives(new Signal.SpecChanged(RunSpec.of(Pod.of(story.pod)))).asked());
   }
 
   @Test

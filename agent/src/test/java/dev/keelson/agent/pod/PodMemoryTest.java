@@ -4,18 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.pod.status.PodStatus;
+import dev.keelson.agent.pod.status.PodStatuses;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class PodMemoryTest {
   private static Step resumed(Story story) {
-    return PodMachine.resume(PodMemory.of(story.pod).orElseThrow(), story.now);
+    return PodMachine.resume(PodMemory.of(Pod.of(story.pod)).orElseThrow(), story.now);
   }
 
   private static ObjectNode status(PodRun run, Story story) {
-    return PodStatus.of(run, story.pod, story.status(), List.of("192.168.0.1"), story.now);
+    return PodStatuses.of(run, Pod.of(story.pod), PodStatus.of(story.status()), List.of("192.168.0.1"), story.now)
+        .tree();
   }
 
   @Test
@@ -27,7 +30,7 @@ final class PodMemoryTest {
 
   @Test
   void a_pod_that_nobody_reported_of_is_new() {
-    assertEquals(Optional.empty(), PodMemory.of(Story.single("Always").pod));
+    assertEquals(Optional.empty(), PodMemory.of(Pod.of(Story.single("Always").pod)));
   }
 
   @Test

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -213,7 +214,8 @@ final class PodTroubleTest {
         story.status().toString());
     assertEquals(List.of("! OutOfcpu: too much"), story.events);
     var step = PodMachine.on(
-        PodRun.fresh(PodSpec.of(story.pod), story.now), new Signal.PodRejected("OutOfcpu", "too much"), story.now);
+        PodRun.fresh(RunSpec.of(Pod.of(story.pod)), story.now),
+        new Signal.PodRejected("OutOfcpu", "too much"), story.now);
     assertEquals(story.run(), step.run());
     assertEquals(2, step.actions().size());
   }
@@ -245,7 +247,7 @@ final class PodTroubleTest {
     var story = Story.single("Always").sandboxed().starts("c");
     story.asked();
     story.pod.withObjectProperty("spec").set("ephemeralContainers", Story.json("[{'name': 'e', 'image': 'busybox'}]"));
-    assertEquals("fetch e", story.receives(new Signal.SpecChanged(PodSpec.of(story.pod))).asked());
+    assertEquals("fetch e", story.receives(new Signal.SpecChanged(RunSpec.of(Pod.of(story.pod)))).asked());
     assertEquals("running", story.starts("e").ephemeral());
     assertEquals("True", story.condition("Ready"));
     assertEquals("Completed0", story.exits("e", 0).ephemeral());

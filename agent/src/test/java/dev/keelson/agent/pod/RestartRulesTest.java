@@ -2,6 +2,7 @@ package dev.keelson.agent.pod;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +116,7 @@ final class RestartRulesTest {
   @Test
   void an_init_container_that_fails_the_second_time_fails_the_pod() {
     var story = gang().exits("s", 88).exits("c", 0).starts("i").exits("i", 1);
-    assertEquals(Phase.FAILED, story.run().phase());
+    assertEquals(PodPhase.FAILED, story.run().phase());
     assertEquals("False PodFailed", story.condition(RestartAll.CONDITION));
   }
 

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.agent.pod.spec.PodSpec;
-import dev.keelson.agent.pod.status.PodStatus;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.agent.pod.status.PodStatuses;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ final class Story {
 
   private Story(ObjectNode pod) {
     this.pod = pod;
-    var step = PodMachine.begin(PodSpec.of(pod), now);
+    var step = PodMachine.begin(RunSpec.of(Pod.of(pod)), now);
     this.run = step.run();
     note(step);
   }
@@ -63,7 +65,7 @@ final class Story {
 
   /** A new agent continues from the pod's status. */
   Story resumed() {
-    var step = PodMachine.resume(PodMemory.of(pod).orElseThrow(), now);
+    var step = PodMachine.resume(PodMemory.of(Pod.of(pod)).orElseThrow(), now);
     run = step.run();
     asked.clear();
     note(step);
@@ -112,7 +114,7 @@ final class Story {
   Story deleted(long graceSeconds) {
     pod.withObjectProperty("metadata").put("deletionTimestamp", now.toString())
         .put("deletionGracePeriodSeconds", graceSeconds);
-    return receives(new Signal.SpecChanged(PodSpec.of(pod)));
+    return receives(new Signal.SpecChanged(RunSpec.of(Pod.of(pod))));
   }
 
   PodRun run() {
@@ -120,7 +122,8 @@ final class Story {
   }
 
   ObjectNode status() {
-    return PodStatus.of(run, pod, pod.path("status"), List.of("192.168.0.1"), now);
+    return PodStatuses.of(run, Pod.of(pod), PodStatus.of(pod.path("status")), List.of("192.168.0.1"), now)
+        .tree();
   }
 
   /** What was asked of the runtime since the last look. */

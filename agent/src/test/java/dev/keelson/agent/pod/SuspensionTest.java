@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.pod.status.PodStatus;
+import dev.keelson.agent.pod.status.PodStatuses;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,13 +38,14 @@ final class SuspensionTest {
     assertEquals("Running c=NodeShutdown", story.shown());
     assertTrue(story.status().path("podIPs").isNull());
 
-    var booted = PodMachine.resume(PodMemory.of(story.pod).orElseThrow(), story.now);
+    var booted = PodMachine.resume(PodMemory.of(Pod.of(story.pod)).orElseThrow(), story.now);
     assertEquals(List.of(new Action.CreateSandbox()), booted.actions());
     var next = PodMachine.on(booted.run(), new Signal.SandboxCreated(List.of("10.0.0.8")), story.now);
     assertInstanceOf(Action.PullImage.class, next.actions().getFirst());
     assertTrue(next.run().containers().getFirst().last().isPresent(), "the start counts as a restart");
     for (var run : List.of(booted.run(), next.run())) {
-      var state = PodStatus.of(run, story.pod, story.status(), List.of(), story.now).at("/containerStatuses/0/state");
+      var state = PodStatuses.of(run, Pod.of(story.pod), PodStatus.of(story.status()), List.of(), story.now)
+        .tree().at("/containerStatuses/0/state");
       assertEquals(policy.equals("OnFailure"), state.has("waiting"), "the API would keep it terminated: " + state);
     }
   }

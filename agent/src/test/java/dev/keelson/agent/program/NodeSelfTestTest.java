@@ -8,6 +8,7 @@ import dev.keelson.agent.network.dns.DnsReplacement;
 import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Random;
@@ -34,7 +35,8 @@ class NodeSelfTestTest {
       var node = SampleCluster.read("{metadata: {name: 'm1', annotations: " + annotations + "}}");
       var replaced = new DnsReplacement(services, InetAddress.ofLiteral("10.96.0.10"));
       assertEquals(checks, String.join(" ",
-          NodeSelfTest.scope(Optional.of(node), replaced.getAsBoolean()).checks().stream().map(Enum::name).toList()));
+          NodeSelfTest.scope(Optional.of(Node.of(node)), replaced.getAsBoolean()).checks().stream().map(Enum::name)
+          .toList()));
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
 import dev.keelson.agent.runtime.gc.ImageDisk;
 import dev.keelson.agent.runtime.gc.ImageLifetime;
 import dev.keelson.agent.runtime.gc.LogRotation;
+import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ final class RuntimeOptionsTest {
   @Test
   void the_defaults_are_kubelets() {
     var configuration = FakeApi.json("{}");
-    parse().describe(configuration);
+    parse().describe(KubeletConfiguration.of(configuration));
     assertEquals(FakeApi.json("{'seccompDefault': false, 'imageGCHighThresholdPercent': 85,"
         + " 'imageGCLowThresholdPercent': 80, 'imageMinimumGCAge': '2m0s', 'imageMaximumGCAge': '0s',"
         + " 'imagePullCredentialsVerificationPolicy': 'NeverVerifyPreloadedImages',"

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.node.Taint;
+import dev.keelson.agent.node.InitialTaint;
 import dev.keelson.base.UserError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 final class TaintFlagTest {
-  private static List<Taint> parse(String text) {
+  private static List<InitialTaint> parse(String text) {
     return CommandLine.populateCommand(new TaintFlag(), "--register-with-taints=" + text).parse();
   }
 
   @Test
   void the_value_is_optional() {
-    assertEquals(List.of(new Taint("a.io/b", "c", "NoSchedule"), new Taint("d", "", "NoExecute"),
-        new Taint("d", "", "PreferNoSchedule")), parse("a.io/b=c:NoSchedule,d:NoExecute,d=:PreferNoSchedule"));
+    assertEquals(List.of(new InitialTaint("a.io/b", "c", "NoSchedule"), new InitialTaint("d", "", "NoExecute"),
+        new InitialTaint("d", "", "PreferNoSchedule")), parse("a.io/b=c:NoSchedule,d:NoExecute,d=:PreferNoSchedule"));
     assertEquals(List.of(), parse(""));
   }
 

@@ -30,9 +30,12 @@ import dev.keelson.agent.runtime.gc.KeptContainer;
 import dev.keelson.agent.server.NodePods;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,7 +150,7 @@ final class PodNodeTest {
   }
 
   private void reported(ObjectKey pod, Report report) {
-    phases.add(Map.entry(pod.name(), report.status().path("phase").asText()));
+    phases.add(Map.entry(pod.name(), report.status().tree().path("phase").asText()));
   }
 
   private static ObjectNode pod(int number) {
@@ -173,12 +176,12 @@ final class PodNodeTest {
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       runtime.failing(0.2);
       var pods = IntStream.range(0, 6).mapToObj(PodNodeTest::pod).toList();
-      pods.forEach(pod -> node.podChanged(Optional.empty(), Optional.of(pod)));
+      pods.forEach(pod -> node.podChanged(Optional.empty(), Optional.of(Pod.of(pod))));
       await(pods, "Running");
       runtime.endOne();
       runtime.loseSandboxes();
       runtime.failing(0);
-      pods.forEach(pod -> node.podChanged(Optional.of(pod), Optional.empty()));
+      pods.forEach(pod -> node.podChanged(Optional.of(Pod.of(pod)), Optional.empty()));
       assertEquals("", runtime.awaitEmpty(PATIENCE));
     }
   }
@@ -198,7 +201,7 @@ final class PodNodeTest {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       runtime.breakPlugin(true);
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       for (int i = 0; i < 3; i++) {
         assertTrue(awaitEventWith("FailedCreatePodSandBox").endsWith("failed to find plugin \"bridge\""));
       }
@@ -218,7 +221,7 @@ final class PodNodeTest {
       runtime.report(RuntimeHealthTest.failing("NetworkReady", "NetworkPluginNotReady", "cni plugin not initialized"));
       var host = pod(2);
       host.withObject("/spec").put("hostNetwork", true);
-      List.of(pod(1), host).forEach(pod -> node.podChanged(Optional.empty(), Optional.of(pod)));
+      List.of(pod(1), host).forEach(pod -> node.podChanged(Optional.empty(), Optional.of(Pod.of(pod))));
       assertEquals("NetworkNotReady: network is not ready: container runtime network not ready: NetworkReady=false"
           + " reason:NetworkPluginNotReady message:cni plugin not initialized", awaitEventWith("NetworkNotReady"));
       awaitEventWith("Started container b");
@@ -243,13 +246,13 @@ final class PodNodeTest {
     var running = new CompletableFuture<String>();
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> Optional.of(report.status().at("/containerStatuses/0"))
+        var node = node(cri, (_, report) -> Optional.of(report.status().tree().at("/containerStatuses/0"))
             .filter(status -> status.path("state").has("running"))
             .ifPresent(status -> running.complete(status.at("/volumeMounts/0/recursiveReadOnly").asText())))) {
       var status = StatusResponse.newBuilder();
       status.addRuntimeHandlersBuilder().getFeaturesBuilder().setRecursiveReadOnlyMounts(supported);
       runtime.report(status.build());
-      node.podChanged(Optional.empty(), Optional.of(podWithMount(mode)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(podWithMount(mode))));
       assertEquals(expected, running.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
     }
   }
@@ -258,7 +261,7 @@ final class PodNodeTest {
   void a_mount_that_must_be_recursive_is_refused_by_a_runtime_without_the_feature() throws Exception {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(podWithMount("Enabled")));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(podWithMount("Enabled"))));
       awaitEventWith("volume \"v\" requested recursive read-only mode, but it is not supported by the runtime");
       assertEquals(List.of(), runtime.running().stream().filter(each -> each.startsWith("p1/a/")).toList());
     }
@@ -271,7 +274,7 @@ final class PodNodeTest {
     pod.withArray("/spec/containers/0/volumeMounts").add(FakeApi.json("{'name': 'v', 'mountPath': '/v'}"));
     try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       assertEquals(List.of("a"), new CriContents(cri, directory, "pause", Set::of).containers().stream()
           .filter(container -> container.imageIds().contains("sha256:1")).map(KeptContainer::name).toList());
@@ -282,21 +285,21 @@ final class PodNodeTest {
   void a_pod_starts_when_those_that_it_preempts_have_ended() throws Exception {
     var oneAtATime = new PodAdmission() {
       @Override
-      public Optional<Signal.PodRejected> refusal(Collection<ObjectNode> running, ObjectNode pod) {
+      public Optional<Signal.PodRejected> refusal(Collection<Pod> running, Pod pod) {
         return running.stream().findAny().map(_ -> new Signal.PodRejected("OutOfpods", "full"));
       }
 
       @Override
-      public List<ObjectNode> victims(Collection<ObjectNode> running, ObjectNode pod) {
+      public List<Pod> victims(Collection<Pod> running, Pod pod) {
         return List.copyOf(running);
       }
     };
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = PodNode.start(equipment(cri), settings(),
             new PodNode.Dependencies(this::reported, new Events(), oneAtATime, clock, fault::complete))) {
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       await(List.of(pod(1)), "Running");
-      node.podChanged(Optional.empty(), Optional.of(pod(2)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(2))));
       var seen = new ArrayList<Map.Entry<String, String>>();
       while (!seen.contains(Map.entry("p2", "Running"))) {
         seen.add(requireNonNull(phases.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), seen::toString));
@@ -309,12 +312,12 @@ final class PodNodeTest {
 
   @Test
   void a_pod_runs_as_its_runtime_class_says() throws Exception {
-    shelf.with(ReferencedObjects.RUNTIME_CLASSES, "{'metadata': {'name': 'confined'}, 'handler': 'runsc'}");
+    shelf.with(ResourceType.of(RuntimeClass.TYPE), "{'metadata': {'name': 'confined'}, 'handler': 'runsc'}");
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       var pod = pod(1);
       pod.withObject("/spec").put("runtimeClassName", "confined");
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       assertEquals(List.of("runsc"), runtime.handlers());
     }
@@ -324,7 +327,7 @@ final class PodNodeTest {
   void who_collects_logs_finds_those_of_containers() throws Exception {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       await(List.of(pod(1)), "Running");
       var id = runtime.running().getFirst().replace("p1/a/", "");
       assertEquals(directory.resolve("logs/ns_p1_u1/a/0.log"),
@@ -339,12 +342,12 @@ final class PodNodeTest {
       var stays = pod(1);
       var goes = pod(2);
       try (var node = node(cri)) {
-        List.of(stays, goes).forEach(pod -> node.podChanged(Optional.empty(), Optional.of(pod)));
+        List.of(stays, goes).forEach(pod -> node.podChanged(Optional.empty(), Optional.of(Pod.of(pod))));
         await(List.of(stays, goes), "Running");
       }
       var before = runtime.running();
       try (var node = node(cri)) {
-        node.podChanged(Optional.empty(), Optional.of(stays));
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(stays)));
         await(List.of(stays), "Running");
         node.complete();
         assertEquals(
@@ -359,13 +362,13 @@ final class PodNodeTest {
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       var pods = IntStream.range(0, 6).mapToObj(PodNodeTest::pod).toList();
       try (var node = node(cri)) {
-        pods.forEach(pod -> node.podChanged(Optional.empty(), Optional.of(pod)));
+        pods.forEach(pod -> node.podChanged(Optional.empty(), Optional.of(Pod.of(pod))));
         await(pods, "Running");
       }
       var before = runtime.running();
       try (var node = node(cri)) {
         runtime.failing(0.3);
-        pods.forEach(pod -> node.podChanged(Optional.empty(), Optional.of(pod)));
+        pods.forEach(pod -> node.podChanged(Optional.empty(), Optional.of(Pod.of(pod))));
         await(pods, "Running");
         assertEquals(before, runtime.running());
       }
@@ -377,8 +380,8 @@ final class PodNodeTest {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+        var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       while (!next(statuses).path("phase").asText().equals("Running")) { }
       runtime.loseSightOfOne();
       while (next(statuses).findValues("restartCount").stream().allMatch(count -> count.asInt() == 0)) { }
@@ -393,7 +396,7 @@ final class PodNodeTest {
       runtime.loseAnswerToStart();
       var pod = pod(1);
       pod.withObject("/spec").put("restartPolicy", "Never");
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       assertEquals(2, runtime.running().size());
     }
@@ -406,13 +409,13 @@ final class PodNodeTest {
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       var pod = pod(1);
       try (var node = node(cri)) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         await(List.of(pod), "Running");
       }
       var before = runtime.running();
       pod.withObject("/spec").putArray("initContainers").addObject().put("name", "i").put("image", "i");
       try (var node = node(cri)) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         await(List.of(pod), "Running");
         assertEquals(before, runtime.running());
       }
@@ -426,15 +429,15 @@ final class PodNodeTest {
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       var pod = pod(1);
       try (var node = node(cri)) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         await(List.of(pod), "Running");
       }
       var before = runtime.running();
       var statuses = new LinkedBlockingQueue<ObjectNode>();
-      try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
-        node.podChanged(Optional.of(pod), Optional.empty());
-        node.podChanged(Optional.empty(), Optional.of(pod));
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
+        node.podChanged(Optional.of(Pod.of(pod)), Optional.empty());
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         var status = next(statuses);
         while (!isOfAnother(status, before)) {
           status = next(statuses);
@@ -461,9 +464,9 @@ final class PodNodeTest {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       var pod = withHook(pod(1), "preStop", "true");
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
-      node.podChanged(Optional.of(pod), Optional.empty());
+      node.podChanged(Optional.of(Pod.of(pod)), Optional.empty());
       assertEquals("", runtime.awaitEmpty(PATIENCE));
       assertEquals(List.of("true"), runtime.awaitCommands(1, PATIENCE));
       assertEquals(List.of(2L, 2L), runtime.graces());
@@ -481,7 +484,7 @@ final class PodNodeTest {
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       var pod = withHook(pod(1), "preStop", "true");
       try (var node = node(cri)) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         await(List.of(pod), "Running");
       }
       try (var node = node(cri)) {
@@ -498,7 +501,7 @@ final class PodNodeTest {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       var pod = withHook(withHook(pod(1), "postStart", "hang"), "preStop", "true");
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       assertEquals(List.of("hang"), runtime.awaitCommands(1, PATIENCE));
       var found = new RuntimePods(node, equipment(cri), settings()).pod("ns", "p1").orElseThrow();
       assertEquals(List.of(true), found.containers().values().stream().map(NodePods.PodContainer::running).toList());
@@ -515,10 +518,10 @@ final class PodNodeTest {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
     try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+        var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
       var pod = pod(1);
       pod.withObject("/spec").put("restartPolicy", "Never").withObject("/containers/1").put("name", "unstartable");
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       var ended = "/containerStatuses/1/state/terminated";
       assertTrue(until(statuses, ended).at(ended + "/containerID").asText().startsWith("fake://"));
       var found = new RuntimePods(node, equipment(cri), settings()).pod("ns", "p1").orElseThrow();
@@ -533,8 +536,8 @@ final class PodNodeTest {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-      node.podChanged(Optional.empty(), Optional.of(withSecret(pod(1))));
+        var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(withSecret(pod(1)))));
       until(statuses, "/containerStatuses/0/state/running");
       shelf.without(ResourceTypes.SECRETS, "ns", "s");
       runtime.endOne();
@@ -566,11 +569,11 @@ final class PodNodeTest {
             leftAtRemoval.complete(runtime.size());
           }
         })) {
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       var deleted = pod.deepCopy();
       deleted.withObject("/metadata").put("deletionTimestamp", "2026-12-21T20:00:00Z");
-      node.podChanged(Optional.of(pod), Optional.of(deleted));
+      node.podChanged(Optional.of(Pod.of(pod)), Optional.of(Pod.of(deleted)));
       assertEquals(0, leftAtRemoval.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
       assertTrue(events.contains("spec.containers{a} FailedPreStopHook: PreStopHook failed"), events::toString);
     }
@@ -585,7 +588,7 @@ final class PodNodeTest {
           "{'phase': 'Succeeded', 'startTime': '2026-12-21T19:00:00Z', 'containerStatuses': ["
           + "{'name': 'a', 'restartCount': 2, 'containerID': 'c', 'state': {'terminated': {'exitCode': 0}}}"
           + "]}"));
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       var found = new RuntimePods(node, equipment(cri), settings()).pod("ns", "p1").orElseThrow();
       assertEquals(List.of(directory.resolve("logs/ns_p1_u1/a/2.log")),
           found.containers().values().stream().map(NodePods.PodContainer::log).toList());
@@ -597,13 +600,13 @@ final class PodNodeTest {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
     try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+        var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       until(statuses, "/containerStatuses/0/state/running");
       var debugged = pod(1);
       debugged.withArray("/spec/ephemeralContainers")
           .add(FakeApi.json("{'name': 'e', 'image': 'i', 'securityContext': {'privileged': true}}"));
-      node.podChanged(Optional.of(pod(1)), Optional.of(debugged));
+      node.podChanged(Optional.of(Pod.of(pod(1))), Optional.of(Pod.of(debugged)));
       var status = until(statuses, "/ephemeralContainerStatuses/0/state/running");
       assertTrue(status.at("/ephemeralContainerStatuses/0/containerID").asText().startsWith("fake://"));
     }
@@ -625,11 +628,11 @@ final class PodNodeTest {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
+        var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
       var pod = pod(1);
       pod.withObject("/spec").put("restartPolicy", "Never");
       pod.withObject("/spec/containers/0/lifecycle/postStart/exec").putArray("command").add("no-such-program");
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       var ended = "/containerStatuses/0/state/terminated";
       assertEquals(1, until(statuses, ended).at(ended + "/exitCode").asInt());
       assertEquals(List.of(30L), runtime.graces());
@@ -648,11 +651,11 @@ final class PodNodeTest {
     pod.withObject("/spec/containers/0/lifecycle/preStop/sleep").put("seconds", 2 * PATIENCE.toSeconds());
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       var deleted = pod.deepCopy();
       deleted.withObject("/metadata").put("deletionTimestamp", "2026-12-21T20:00:00Z");
-      node.podChanged(Optional.of(pod), Optional.of(deleted));
+      node.podChanged(Optional.of(Pod.of(pod)), Optional.of(Pod.of(deleted)));
       String event;
       do {
         event = events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -676,8 +679,8 @@ final class PodNodeTest {
       var before = runtime.running();
       pod.withObject("/spec/containers/0").put("image", "other");
       var statuses = new LinkedBlockingQueue<ObjectNode>();
-      try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         var status = until(statuses, "/containerStatuses/0/lastState/terminated");
         assertEquals("other", status.at("/containerStatuses/0/image").asText());
         assertEquals(before.getLast(), runtime.running().getLast());
@@ -693,8 +696,8 @@ final class PodNodeTest {
       runtime.dropAnnotations();
       events.clear();
       try (var node = node(cri)) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
-        node.podChanged(Optional.empty(), Optional.of(pod(2))); // takes longer than to decide about the first
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(2)))); // takes longer than to decide about the first
         await(List.of(pod(2)), "Running");
         assertEquals(List.of(), events.stream().filter(event -> event.contains("Killing")).toList());
       }
@@ -704,8 +707,8 @@ final class PodNodeTest {
   /** Returns a pod with its status, whose containers run and whose agent has ended. */
   private ObjectNode runWithoutAgent(Cri cri) throws CriFailure, InterruptedException {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
-    try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+    try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       var status = next(statuses);
       while (!status.path("phase").asText().equals("Running")) {
         status = next(statuses);
@@ -718,7 +721,7 @@ final class PodNodeTest {
   void a_pod_with_an_address_of_a_former_network_gets_a_new_sandbox() throws Exception {
     try (var _ = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(pod(1)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
       await(List.of(pod(1)), "Running");
       node.leaveNetworks(List.of("10.0.0.0/24"));
       String event;
@@ -735,13 +738,13 @@ final class PodNodeTest {
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
       var pod = pod(1);
       pod.withArray("/spec/containers").remove(1);
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       runtime.breakStop(true);
       runtime.breakPlugin(true);
       var deleted = pod.deepCopy();
       deleted.withObject("/metadata").put("deletionTimestamp", "2026-12-21T20:00:00Z");
-      node.podChanged(Optional.of(pod), Optional.of(deleted));
+      node.podChanged(Optional.of(Pod.of(pod)), Optional.of(Pod.of(deleted)));
       assertEquals("spec.containers{a} FailedKillPod: Failed to stop container: rpc error: code = Unknown desc = failed"
           + " to kill", awaitEventWith("FailedKillPod"));
       runtime.breakStop(false);
@@ -761,14 +764,14 @@ final class PodNodeTest {
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"))) {
       var reported = pod.deepCopy();
-      try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-        node.podChanged(Optional.empty(), Optional.of(pod));
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
         reported.set("status", until(statuses, "/containerStatuses/0/state/running"));
       }
       runtime.loseSandboxes();
       runtime.breakStop(true); // delays the reading of the exit code
-      try (var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-        node.podChanged(Optional.empty(), Optional.of(reported));
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(reported)));
         node.complete();
         var ended = "/containerStatuses/0/state/terminated";
         assertEquals(1, until(statuses, ended).at(ended + "/exitCode").asInt());
@@ -785,8 +788,8 @@ final class PodNodeTest {
     var statuses = new LinkedBlockingQueue<ObjectNode>();
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock"));
-        var node = node(cri, (_, report) -> statuses.add(report.status()))) {
-      node.podChanged(Optional.empty(), Optional.of(pod));
+        var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       until(statuses, "/containerStatuses/0/state/running");
       runtime.breakStop(true); // the container ends only with its sandbox
       runtime.killPauseContainers();
@@ -804,9 +807,9 @@ final class PodNodeTest {
         .put("imagePullPolicy", "IfNotPresent"));
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(large));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(large)));
       runtime.awaitCommands(4, PATIENCE);
-      node.podChanged(Optional.empty(), Optional.of(pod(2)));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(2))));
       awaitEventWith("Started container b");
       assertEquals(4, runtime.awaitCommands(0, PATIENCE).size());
     }
@@ -821,7 +824,7 @@ final class PodNodeTest {
     pod.withArray("/spec/containers/0/volumeMounts").add(FakeApi.json("{'name': 'v', 'mountPath': '/v'}"));
     try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
         var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
-      node.podChanged(Optional.empty(), Optional.of(pod));
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       awaitEventWith("Started container a");
       // The marker of a pull with credentials closes the image to all pods.
       Files.writeString(Files.createDirectories(settings().pullRecords().resolve("pulling")).resolve("m"), "data\n");

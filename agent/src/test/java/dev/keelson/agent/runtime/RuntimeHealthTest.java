@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.node.NodeRuntimeHandler;
+import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.proto.RuntimeStatus;
@@ -56,7 +56,7 @@ final class RuntimeHealthTest {
     var status = StatusResponse.newBuilder();
     status.addRuntimeHandlersBuilder().setName("runsc");
     status.addRuntimeHandlersBuilder().setName("").getFeaturesBuilder().setRecursiveReadOnlyMounts(true);
-    assertEquals(List.of(new NodeRuntimeHandler("", true, false), new NodeRuntimeHandler("runsc", false, false)),
+    assertEquals(List.of(new HandlerFeatures("", true, false), new HandlerFeatures("runsc", false, false)),
         read(status.build(), RuntimeHealth::runtimeHandlers));
   }
 
@@ -65,6 +65,6 @@ final class RuntimeHealthTest {
     var status = StatusResponse.newBuilder()
         .putInfo("config", "{\"containerd\": {\"runtimes\": {\"runc\": {}, \"kata\": {}}}}").build();
     assertEquals(List.of("", "kata", "runc"),
-        read(status, RuntimeHealth::runtimeHandlers).stream().map(NodeRuntimeHandler::name).toList());
+        read(status, RuntimeHealth::runtimeHandlers).stream().map(HandlerFeatures::name).toList());
   }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ final class AttachmentTest {
         + " \"state\": {\"running\": {\"startedAt\": \"2026-12-21T20:00:00Z\"}}}]}}");
     var now = Instant.parse("2026-12-21T20:00:00Z").plusSeconds(secondsAfterStart);
     return new Attachment(runtime, InstantSource.fixed(now))
-        .open(new ContainerReference(new NodePod(pod, "s", Map.of("c", container)), "c"), container, ENDS);
+        .open(new ContainerReference(new NodePod(Pod.of(pod), "s", Map.of("c", container)), "c"), container, ENDS);
   }
 
   @Test

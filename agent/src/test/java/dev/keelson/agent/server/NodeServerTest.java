@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,7 +91,7 @@ final class NodeServerTest {
       }
 
       @Override
-      public List<ObjectNode> pods() {
+      public List<Pod> pods() {
         return List.of(nodePod().pod());
       }
     }, new NoStreams(), new FixedStats(), new MetricSources(
@@ -114,7 +115,7 @@ final class NodeServerTest {
          "spec": {"containers": [{"name": "c", "image": "i"}, {"name": "d", "image": "j"}]},
          "status": {"containerStatuses": [{"name": "c", "state": {"running": {}}},
                                           {"name": "d", "state": {"waiting": {"reason": "ImagePullBackOff"}}}]}}""");
-    return new NodePod(pod, "s", Map.of("c",
+    return new NodePod(Pod.of(pod), "s", Map.of("c",
         new PodContainer("1", false, directory.resolve("logs/pods/0.log"), Optional.empty(), false)));
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.agent.cgroup.Pods;
 import dev.keelson.agent.cgroup.Stalls;
 import dev.keelson.agent.cgroup.Transfers;
@@ -14,8 +13,9 @@ import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.node.machine.Capacity;
 import dev.keelson.agent.node.machine.Resource;
-import dev.keelson.agent.stats.NetworkStats.Traffic;
+import dev.keelson.agent.stats.InterfaceSample.Traffic;
 import dev.keelson.agent.volume.MeasuredVolume;
+import dev.keelson.orchestrator.types.core.v1.Container;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,15 +38,15 @@ final class PagesTest {
         Map.of("io", new Stalls(new Stalls.Share(1.5, 2, 3, 2_500_000), new Stalls.Share(0, 0, 0, 500_000))));
   }
 
-  private static PodStats pod() {
+  private static PodSample pod() {
     var pod = Pods.of("web", "{'requests': {'cpu': '250m'}}");
     var containers = List.of(
-        new ContainerStats("c0", "a1", GROUP + "/a1", "nginx:1.27", NOW.minusSeconds(10),
-            pod.at("/spec/containers/0"), usage(1_500_000_000, 1_048), TRANSFERS),
-        new ContainerStats(ContainerStats.SANDBOX, "b2", GROUP + "/b2", "", NOW, MissingNode.getInstance(),
+        new ContainerSample("c0", "a1", GROUP + "/a1", "nginx:1.27", NOW.minusSeconds(10),
+            pod.spec().containers().getFirst(), usage(1_500_000_000, 1_048), TRANSFERS),
+        new ContainerSample(ContainerSample.SANDBOX, "b2", GROUP + "/b2", "", NOW, Container.ABSENT,
             usage(0, 24), TRANSFERS));
-    var eth0 = new NetworkStats("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4));
-    return new PodStats(pod, GROUP, usage(2_000_000_000, 2_072), containers, List.of(eth0));
+    var eth0 = new InterfaceSample("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4));
+    return new PodSample(pod, GROUP, usage(2_000_000_000, 2_072), containers, List.of(eth0));
   }
 
   @Test
@@ -101,7 +101,7 @@ final class PagesTest {
   @Test
   void a_summary_has_the_node_and_its_pods() throws JsonProcessingException {
     var capacities = Map.of(Resource.DISK, new Capacity(60, 100), Resource.MEMORY, new Capacity(5, 10));
-    var node = new NodeStats("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of(), new Capacity(70, 100));
+    var node = new NodeSample("n1", NOW.minusSeconds(100), usage(1_000, 24), List.of(), new Capacity(70, 100));
     var written = new PodDiskUsage(Map.of("c0", new Footprint(7, 1)), new Footprint(3, 1));
     var volume = new MeasuredVolume("data", Optional.of("claim"),
         new VolumeStats(NOW, Optional.of(new VolumeStats.Amounts(9, 5, 4)), Optional.empty()));
@@ -133,8 +133,8 @@ final class PagesTest {
 
   @Test
   void interfaces_are_read_from_the_kernels_table() {
-    assertEquals(List.of(new NetworkStats("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4))),
-        NetworkStats.parse(List.of("Inter-|   Receive                |  Transmit",
+    assertEquals(List.of(new InterfaceSample("eth0", new Traffic(100, 10, 1, 2), new Traffic(200, 20, 3, 4))),
+        InterfaceSample.parse(List.of("Inter-|   Receive                |  Transmit",
             " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo",
             "    lo:    5 1 0 0 0 0 0 0 5 1 0 0 0 0 0 0", "  eth0: 100 10 1 2 0 0 0 0 200 20 3 4 0 0 0 0")));
   }
@@ -144,6 +144,7 @@ final class PagesTest {
     var numbers = ": " + "1 ".repeat(16) + "\n";
     Files.writeString(Files.createDirectories(proc.resolve("7/net")).resolve("dev"),
         "eth0" + numbers + "caf\u00e9" + numbers, StandardCharsets.ISO_8859_1);
-    assertEquals(List.of("eth0", "caf\ufffd"), NetworkStats.of(proc, 7).stream().map(NetworkStats::name).toList());
+    assertEquals(List.of("eth0", "caf\ufffd"), InterfaceSample.of(proc, 7).stream().map(InterfaceSample::name)
+        .toList());
   }
 }

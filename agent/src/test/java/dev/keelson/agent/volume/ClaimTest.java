@@ -14,6 +14,7 @@ import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -53,7 +54,7 @@ final class ClaimTest {
     var plugin = "'kubernetes.io/local-volume'";
     var total = "volume_manager_total_volumes{plugin_name=" + plugin + ",state='%s_state_of_world'}";
     stage.refusal(pods.getFirst());
-    var page = Page.of(metrics.read(pods));
+    var page = Page.of(metrics.read(Pod.TYPE.views(pods)));
     assertEquals(1, page.value(total.formatted("desired")));
     assertEquals(0, page.value(total.formatted("actual")));
     assertEquals(1,
@@ -61,18 +62,18 @@ final class ClaimTest {
 
     claim("{'local': {'path': '" + stage.elsewhere + "'}, 'claimRef': {'uid': 'c1'}}");
     stage.place(pods.getFirst());
-    page = Page.of(metrics.read(pods));
+    page = Page.of(metrics.read(Pod.TYPE.views(pods)));
     assertEquals(1, page.value(total.formatted("actual")));
     assertEquals((double) stage.linux.space(stage.elsewhere).bytes(),
         page.value("kubelet_volume_stats_capacity_bytes" + labels));
 
     Files.writeString(stage.elsewhere.resolve("data"), "x");
-    assertEquals(1, Page.of(metrics.read(pods)).value("kubelet_volume_stats_inodes_used" + labels));
+    assertEquals(1, Page.of(metrics.read(Pod.TYPE.views(pods))).value("kubelet_volume_stats_inodes_used" + labels));
     stage.now = stage.now.plusSeconds(60);
-    assertEquals(2, Page.of(metrics.read(pods)).value("kubelet_volume_stats_inodes_used" + labels));
+    assertEquals(2, Page.of(metrics.read(Pod.TYPE.views(pods))).value("kubelet_volume_stats_inodes_used" + labels));
 
     stage.volumes.remove("u1");
-    assertFalse(Page.of(metrics.read(pods)).text().contains("kubelet_volume_stats"));
+    assertFalse(Page.of(metrics.read(Pod.TYPE.views(pods))).text().contains("kubelet_volume_stats"));
   }
 
   private void claim(String volume) {

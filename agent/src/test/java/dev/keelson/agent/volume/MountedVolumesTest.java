@@ -17,6 +17,8 @@ import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.base.file.Mount;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,13 +74,13 @@ final class MountedVolumesTest {
   void what_is_mounted_for_a_pod_goes_with_it_and_data_stays() throws Exception {
     var pod = pod();
     if (!Privilege.mounts()) {
-      var refusal = assertThrows(VolumeFailure.class, () -> volumes().prepare(pod)).text();
+      var refusal = assertThrows(VolumeFailure.class, () -> volumes().prepare(Pod.of(pod))).text();
       assertTrue(refusal.startsWith("MountVolume.SetUp failed for volume \"secret\" : cannot mount"), refusal);
       assertTrue(refusal.endsWith("the agent has to run as root"), refusal);
       abort("mounting needs CAP_SYS_ADMIN");
     }
-    volumes().prepare(pod);
-    var places = volumes().mounts(pod, pod.at("/spec/containers/0"), Map.of()).stream()
+    volumes().prepare(Pod.of(pod));
+    var places = volumes().mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of()).stream()
         .map(mount -> Path.of(mount.hostPath())).toList();
     assertEquals("open", Files.readString(places.get(0).resolve("word")));
     assertEquals("x", Files.readString(places.get(2)));
@@ -104,9 +106,9 @@ final class MountedVolumesTest {
     var odd = Files.createDirectory(OddTrees.named(data, "caf%E9%0D"));
     Files.createSymbolicLink(data.resolve("made"), odd.getFileName());
     var pod = pod();
-    volumes().prepare(pod);
-    volumes().mounts(pod, pod.at("/spec/containers/0"), Map.of());
-    volumes().prepare(pod);
+    volumes().prepare(Pod.of(pod));
+    volumes().mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of());
+    volumes().prepare(Pod.of(pod));
     assertEquals(4, mounts().size());
     volumes().remove("u1");
     assertEquals(List.of(), mounts());
@@ -121,8 +123,9 @@ final class MountedVolumesTest {
     pod.withObject("/spec/containers/0/volumeMounts/0").put("subPath", "part");
     pod.withObject("/spec/containers/0/volumeMounts/1").put("mountPath", "/secret/memory");
     var volumes = volumes();
-    volumes.prepare(pod);
-    var part = Path.of(volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of()).getFirst().hostPath());
+    volumes.prepare(Pod.of(pod));
+    var part = Path.of(volumes.mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of()).getFirst()
+        .hostPath());
     for (var word : List.of("YQ==", "Yg==")) {
       api.with(ResourceTypes.SECRETS,
           "{'metadata': {'name': 's', 'namespace': 'ns'}, 'data': {'word': '" + word + "'}}");
@@ -140,8 +143,8 @@ final class MountedVolumesTest {
     assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
     var pod = pod();
     var volumes = volumes();
-    volumes.prepare(pod);
-    volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of());
+    volumes.prepare(Pod.of(pod));
+    volumes.mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of());
     var made = data.resolve("made");
     for (int i = 0; i < 300; i++) {
       Files.move(made, Files.createDirectory(data.resolve("next")).resolve("x".repeat(250)));
@@ -149,7 +152,7 @@ final class MountedVolumesTest {
     }
     try {
       assertEquals(64 << 10, mounts().getLast().root().toString().length());
-      volumes.prepare(pod);
+      volumes.prepare(Pod.of(pod));
       assertEquals(3, mounts().size());
     } finally {
       Removal.tree(made);

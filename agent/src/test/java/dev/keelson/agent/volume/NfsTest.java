@@ -15,6 +15,10 @@ import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.agent.volume.files.RemoteCalls;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +78,8 @@ final class NfsTest {
   }
 
   private String failure(Nfs nfs, String spec) {
-    return String.valueOf(assertThrows(IOException.class, () -> nfs.mount(FakeApi.json(spec), target)).getMessage());
+    return String.valueOf(assertThrows(IOException.class, () ->
+        nfs.mount(PersistentVolumeSpec.of(FakeApi.json(spec)), target)).getMessage());
   }
 
   @ParameterizedTest
@@ -94,7 +99,8 @@ final class NfsTest {
         {'metadata': {'name': 'v', 'annotations': {'volume.beta.kubernetes.io/mount-options': 'ro,soft'}},
          'spec': {'nfs': {'server': 's', 'path': '/e'}, 'mountOptions': ['hard']}}""");
     var failure = assertThrows(IOException.class,
-        () -> nfs.prepareClaim(new PodDirectory(pod), FakeApi.json("{}"), FakeApi.json("{'name': 'w'}"), bound));
+        () -> nfs.prepareClaim(new PodDirectory(pod), Pod.of(FakeApi.json("{}")),
+        Volume.of(FakeApi.json("{'name': 'w'}")), PersistentVolume.of(bound)));
     assertEquals("cannot mount s:/e: got ro,soft,retry=0", failure.getMessage());
   }
 
@@ -106,7 +112,8 @@ final class NfsTest {
     assertEquals("cannot mount s:/e: mount.nfs exited with code 0 and mounted nothing", failure(nfs("true"), EXPORT));
     assertTrue(failure(nfs("exec sleep 120", Duration.ofMillis(50)), EXPORT).contains("did not respond"));
     var nfs = nfs("true");
-    assertThrows(ConfigFailure.class, () -> nfs.mount(FakeApi.json("{'nfs': {'server': '-V', 'path': '/'}}"), target));
+    assertThrows(ConfigFailure.class,
+        () -> nfs.mount(PersistentVolumeSpec.of(FakeApi.json("{'nfs': {'server': '-V', 'path': '/'}}")), target));
   }
 
   @Test
@@ -114,8 +121,8 @@ final class NfsTest {
     assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
     var row = Files.writeString(Files.createDirectory(top.resolve("export")).resolve("row"), "precious");
     var nfs = nfs("echo \"$1\" >>calls; mount -n --bind export \"$2\"");
-    nfs.mount(FakeApi.json(EXPORT), target);
-    nfs.mount(FakeApi.json(EXPORT), target);
+    nfs.mount(PersistentVolumeSpec.of(FakeApi.json(EXPORT)), target);
+    nfs.mount(PersistentVolumeSpec.of(FakeApi.json(EXPORT)), target);
     assertEquals(List.of("s:/e"), Files.readAllLines(top.resolve("calls")));
     assertEquals("precious", Files.readString(target.resolve("row")));
     mounting.delete(pod);
@@ -133,11 +140,11 @@ final class NfsTest {
     var claim = object.at("/spec/volumes/1");
     var bound = FakeApi.json("{'metadata': {'name': 'v'}, 'spec': " + EXPORT + "}");
     for (int boot = 0; boot < 2; boot++) {
-      assertFalse(nfs.isMounted(directory, claim));
-      nfs.prepare(directory, object, object.at("/spec/volumes/0"));
-      nfs.prepareClaim(directory, object, claim, bound);
-      assertTrue(nfs.isMounted(directory, claim));
-      assertEquals("s:/e\n", Files.readString(nfs.place(directory, claim).resolve("source")));
+      assertFalse(nfs.isMounted(directory, Volume.of(claim)));
+      nfs.prepare(directory, Pod.of(object), Volume.of(object.at("/spec/volumes/0")));
+      nfs.prepareClaim(directory, Pod.of(object), Volume.of(claim), PersistentVolume.of(bound));
+      assertTrue(nfs.isMounted(directory, Volume.of(claim)));
+      assertEquals("s:/e\n", Files.readString(nfs.place(directory, Volume.of(claim)).resolve("source")));
       mounting.clear(pod);
     }
   }
@@ -154,8 +161,8 @@ final class NfsTest {
   private void mountDeadServer() throws Exception {
     assumeTrue(Privilege.mounts() && Files.isWritable(Path.of("/dev/fuse")), "needs CAP_SYS_ADMIN and FUSE");
     var nfs = nfs(DEAD_SERVER);
-    nfs.mount(FakeApi.json(EXPORT), target);
-    nfs.mount(FakeApi.json(EXPORT), target); // must not look at the directory
+    nfs.mount(PersistentVolumeSpec.of(FakeApi.json(EXPORT)), target);
+    nfs.mount(PersistentVolumeSpec.of(FakeApi.json(EXPORT)), target); // must not look at the directory
   }
 
   @Test
@@ -165,7 +172,8 @@ final class NfsTest {
     assertEquals(List.of(Path.of("/")), mounting.directoriesShownIn(pod));
     assertTrue(mounting.isRemote(target) && !mounting.isRemote(pod));
     var known = List.of(FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'volumes': [{'name': 'v', 'nfs': {}}]}}"));
-    assertEquals(Map.of(), new NfsStatistics(top, new Nfs(mounting), linux, InstantSource.system()).of(known));
+    assertEquals(Map.of(), new NfsStatistics(top, new Nfs(mounting), linux, InstantSource.system())
+        .of(Pod.TYPE.views(known)));
     var calls = new RemoteCalls(Duration.ofMillis(50));
     var started = new AtomicInteger();
     for (int i = 0; i < 3; i++) {

@@ -8,6 +8,8 @@ import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +60,9 @@ final class VolumeFixture {
   }
 
   MountPoint mounted(ObjectNode pod) throws VolumeFailure, InterruptedException {
-    volumes.prepare(pod);
-    return volumes.mounts(pod, pod.at("/spec/containers/0"), Map.of("NAME", "p-0", "EMPTY", "")).getFirst();
+    volumes.prepare(Pod.of(pod));
+    return volumes.mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of("NAME", "p-0", "EMPTY", ""))
+        .getFirst();
   }
 
   Path place(ObjectNode pod) throws VolumeFailure, InterruptedException {

@@ -12,6 +12,9 @@ import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.defaults.PodDefaults;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.MountPropagationMode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +51,7 @@ final class VolumesTest {
   void an_image_is_left_to_the_runtime_with_its_expanded_sub_path() throws Exception {
     var pod = pod("{'name': 'v', 'image': {'reference': 'data:1'}}");
     var mount = pod.withObject("/spec/containers/0/volumeMounts/0").put("subPathExpr", "of/$(NAME)");
-    assertEquals(new MountPoint("/v", "", true, false, Propagation.NONE,
+    assertEquals(new MountPoint("/v", "", true, false, MountPropagationMode.NONE,
         Optional.of(new MountPoint.ImageSource("data:1", "of/p-0"))), stage.mounted(pod));
     mount.put("subPathExpr", "../$(NAME)");
     assertTrue(stage.refusal(pod).contains("leads out of the volume"));
@@ -92,7 +95,7 @@ final class VolumesTest {
     var pod = pod("{'name': 'v', 'emptyDir': {'medium': '" + medium + "'}}");
     Stream.of(sizes.split(" ")).filter(size -> !size.isEmpty())
         .forEach(size -> pod.withObject("/spec/containers/0/resources/limits").put("hugepages-" + size, "2Gi"));
-    PodDefaults.pod(pod);
+    PodDefaults.pod(Pod.of(pod));
     return pod;
   }
 
@@ -124,13 +127,14 @@ final class VolumesTest {
 
     var debugger = pod.withArray("/spec/ephemeralContainers").addObject().put("name", "e");
     var mount = debugger.putArray("volumeMounts").addObject().put("name", "late").put("mountPath", "/late");
-    var late = Path.of(stage.volumes.mounts(pod, debugger, Map.of()).getFirst().hostPath());
+    var late = Path.of(stage.volumes.mounts(Pod.of(pod), Container.of(debugger), Map.of()).getFirst().hostPath());
     assertEquals("blue", Files.readString(late.resolve("colour")));
 
     mount.put("name", "lost");
     stage.place(pod);
     assertEquals("MountVolume.SetUp failed for volume \"lost\" : secret \"none\" not found",
-        assertThrows(VolumeFailure.class, () -> stage.volumes.mounts(pod, debugger, Map.of())).text());
+        assertThrows(VolumeFailure.class, () -> stage.volumes.mounts(Pod.of(pod), Container.of(debugger), Map.of()))
+        .text());
   }
 
   @Test
@@ -139,9 +143,10 @@ final class VolumesTest {
     var place = stage.place(pod);
     OddTrees.fill(place.resolve("a"), 900 << 10);
     assertEquals(9, stage.volumes.footprint("u1").bytes() / (100 << 10));
-    assertEquals(Optional.empty(), stage.volumes.excess(pod));
+    assertEquals(Optional.empty(), stage.volumes.excess(Pod.of(pod)));
     OddTrees.fill(OddTrees.named(place, "caf%E9"), 200 << 10);
-    assertEquals(Optional.of("Usage of EmptyDir volume \"v\" exceeds the limit \"1Mi\". "), stage.volumes.excess(pod));
+    assertEquals(Optional.of("Usage of EmptyDir volume \"v\" exceeds the limit \"1Mi\". "),
+        stage.volumes.excess(Pod.of(pod)));
     assertEquals(Footprint.NONE, stage.volumes.footprint("nobody"));
   }
 

@@ -12,6 +12,7 @@ import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +88,9 @@ final class WrittenFilesTest {
   @Test
   void a_refresh_after_the_end_brings_nothing_back() throws Exception {
     var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
-    stage.volumes.prepare(pod);
+    stage.volumes.prepare(Pod.of(pod));
     stage.volumes.remove("u1");
-    stage.volumes.refresh(pod);
+    stage.volumes.refresh(Pod.of(pod));
     assertFalse(Files.exists(stage.pods.resolve("u1")));
   }
 
@@ -205,7 +206,7 @@ final class WrittenFilesTest {
     assertEquals("t2", Files.readString(file));
 
     pod.putObject("status").put("phase", "Succeeded");
-    stage.volumes.prepare(pod);
+    stage.volumes.prepare(Pod.of(pod));
     stage.volumes.renewTokens();
     assertEquals(2, stage.api.posted.size());
   }
@@ -216,7 +217,7 @@ final class WrittenFilesTest {
     var pod = pod("{'name': 'v', 'projected': {'sources': [{'serviceAccountToken': {'path': 'token'}}]}},"
         + " {'name': 'w', 'configMap': {'name': 'm'}}");
     pod.withArray("/spec/containers/0/volumeMounts").addObject().put("name", "w").put("mountPath", "/w");
-    stage.volumes.prepare(pod);
+    stage.volumes.prepare(Pod.of(pod));
     stage.api.answers.clear();
     stage.api.answers.add(FakeApi.json("{'status': {'token': 't2', 'expirationTimestamp': 'soon'}}"));
     stage.api.with(ResourceTypes.CONFIG_MAPS,
@@ -237,7 +238,7 @@ final class WrittenFilesTest {
     var place = stage.place(pod.deepCopy());
     assertEquals("a=\"b\"\nc=\"d \\\\ e\"", Files.readString(place.resolve("labels")));
     pod.withObjectProperty("metadata").putObject("labels").put("a", "z");
-    stage.volumes.refresh(pod);
+    stage.volumes.refresh(Pod.of(pod));
     assertEquals("a=\"z\"", Files.readString(place.resolve("labels")));
   }
 
@@ -246,7 +247,7 @@ final class WrittenFilesTest {
     for (var uid : List.of("u1", "u2")) {
       var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
       pod.withObject("/metadata").put("uid", uid);
-      stage.volumes.prepare(pod);
+      stage.volumes.prepare(Pod.of(pod));
     }
     stage.api.without(ResourceTypes.CONFIG_MAPS, "ns", "m");
     var both = new Phaser(2);

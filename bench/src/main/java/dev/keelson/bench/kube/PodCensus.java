@@ -2,6 +2,8 @@ package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.time.Time;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,10 +35,10 @@ final class PodCensus {
 
   /** Called by an informer. */
   synchronized void changed(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    after.or(() -> before).ifPresent(pod -> {
-      var uid = pod.path("metadata").path("uid").asText();
+    after.or(() -> before).map(Pod::of).ifPresent(pod -> {
+      var uid = pod.uid();
       var was = states.getOrDefault(uid, State.NEW);
-      var is = after.map(PodCensus::state).orElse(State.NEW);
+      var is = after.isPresent() ? state(pod) : State.NEW;
       if (after.isPresent()) {
         states.put(uid, is);
       } else {
@@ -46,9 +48,8 @@ final class PodCensus {
     });
   }
 
-  private static State state(ObjectNode pod) {
-    return new State(!pod.path("spec").path("nodeName").asText().isEmpty(),
-        pod.path("status").path("phase").asText().equals("Running"));
+  private static State state(Pod pod) {
+    return new State(!pod.spec().nodeName().isEmpty(), pod.status().phase() == PodPhase.RUNNING);
   }
 
   private void count(State was, State is) {

@@ -15,6 +15,8 @@ import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.informer.Informer;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,10 +91,10 @@ public record Takeover(Contest contest) {
     long began = time.monotonicNanos();
     var created = new CompletableFuture<Double>();
     var bound = new CompletableFuture<Double>();
-    pods.listen((_, after) -> after.ifPresent(pod -> {
-      if (pod.at("/metadata/labels/app").asText().equals(name)) {
+    pods.listen((_, after) -> after.map(Pod::of).ifPresent(pod -> {
+      if (pod.label("app").equals(name)) {
         created.complete(time.secondsSince(began));
-      } else if (pod.at("/metadata/name").asText().equals(name) && !pod.at("/spec/nodeName").asText().isEmpty()) {
+      } else if (pod.name().equals(name) && !pod.spec().nodeName().isEmpty()) {
         bound.complete(time.secondsSince(began));
       }
     }));
@@ -124,7 +126,7 @@ public record Takeover(Contest contest) {
     }
     Thread.ofVirtual().start(() -> {
       try {
-        exists.complete(client.createIfAbsent(type, object.at("/metadata/namespace").asText(), object));
+        exists.complete(client.createIfAbsent(type, ApiObject.of(object).namespace(), object));
       } catch (Refusal | Unreachable notYet) {
         // The next attempt follows.
       }

@@ -12,6 +12,8 @@ import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ObjectPage;
 import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -38,8 +40,12 @@ final class Services {
            "spec": {"clusterIP": "%2$s", "clusterIPs": ["%2$s"], "ports": [{"name": "http", "port": 80}]}}"""
           .formatted(i, clusterIp(i))));
       slices.add(slice(i, 0));
-      plans.put(ObjectKey.of(services.get(i)), Planner.plan(services.get(i), List.of(slices.get(i)), PLACE));
+      plans.put(ObjectKey.of(services.get(i)), plan(i, slices.get(i)));
     }
+  }
+
+  private List<PortPlan> plan(int service, ObjectNode slice) {
+    return Planner.plan(Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), PLACE);
   }
 
   static String clusterIp(int service) {
@@ -68,7 +74,7 @@ final class Services {
     var key = ObjectKey.of(services.get(service));
     var former = new TreeMap<ObjectKey, List<PortPlan>>();
     former.put(key, plans.getOrDefault(key, List.of()));
-    plans.put(key, Planner.plan(services.get(service), List.of(slice(service, generation)), PLACE));
+    plans.put(key, plan(service, slice(service, generation)));
     return new PlanChange(PLACE, plans, former, true);
   }
 

@@ -13,6 +13,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodsOnly;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -55,7 +57,7 @@ public final class Fleet {
       node.putObject("metadata").put("name", "node-" + i).putObject("labels")
           .put("kubernetes.io/hostname", "node-" + i).put("topology.kubernetes.io/zone", "zone-" + i % ZONES);
       node.putObject("status").putObject("allocatable").put("cpu", "8").put("memory", "32Gi").put("pods", "110");
-      state.put(NodeReader.read(node));
+      state.put(NodeReader.read(Node.of(node)));
     }
   }
 
@@ -64,7 +66,7 @@ public final class Fleet {
     if (pods > 0 && pods % (nodes * PODS_PER_NODE) == 0) {
       fill();
     }
-    var pod = PodReader.read(pod(pods++));
+    var pod = PodReader.read(Pod.of(pod(pods++)));
     var snapshot = state.snapshot(new Deployments());
     return switch (Scheduler.place(pod, snapshot, USUAL, new RandomChoice(start, random))) {
       case Placement.On(var node, var _, var looked) -> {
@@ -102,9 +104,7 @@ public final class Fleet {
   private static final class Deployments extends PodsOnly {
     @Override
     public Optional<LabelSelector> siblings(PodInfo pod) {
-      var labels = JsonNodeFactory.instance.objectNode();
-      pod.id().labels().forEach(labels::put);
-      return Optional.of(LabelSelector.ofLabels(labels));
+      return Optional.of(LabelSelector.ofLabels(pod.id().labels()));
     }
   }
 }

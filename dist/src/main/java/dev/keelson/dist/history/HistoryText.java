@@ -8,7 +8,7 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.codec.encode.YamlText;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -61,7 +61,7 @@ final class HistoryText {
 
   private static List<String> lines(Optional<ObjectNode> object, boolean withStatus) {
     return object.map(ObjectNode::deepCopy).map(copy -> {
-      Metadata.of(copy).remove("resourceVersion");
+      ApiObject.of(copy).editMetadata().removeResourceVersion();
       return yaml(withStatus ? copy : copy.without("status"));
     }).orElse(List.of());
   }

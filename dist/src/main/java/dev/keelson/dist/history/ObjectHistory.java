@@ -9,9 +9,9 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.discovery.Discovery;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.Locale;
 
 /** The history of one object, as a server has it. Throws as the client does. */
@@ -64,7 +64,7 @@ record ObjectHistory(ApiClient client, String query) {
   /** Without managedFields, as kubectl prints objects. */
   ObjectNode object(String revision) {
     var object = client.read(PATH + "object" + query + "&revision=" + revision);
-    Metadata.of(object).remove("managedFields");
+    ApiObject.of(object).editMetadata().removeManagedFields();
     return object;
   }
 }

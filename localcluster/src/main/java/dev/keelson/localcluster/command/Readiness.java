@@ -3,23 +3,24 @@ package dev.keelson.localcluster.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.localcluster.machine.Executor;
 import dev.keelson.localcluster.machine.Polling;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.http.client.UrlClient;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -93,9 +94,9 @@ final class Readiness implements AutoCloseable {
     for (int i : layout.indexes()) {
       var name = Layout.node(i);
       await(name, serviceLog(i, "agent"), () -> {
-        var node = hasReported(name) ? find(ResourceTypes.NODES, "", name) : Optional.<JsonNode>empty();
-        ranges.put(i, node.filter(each -> isReady(each) || ClusterNetwork.awaitsPlugin(each)).stream()
-            .flatMap(ready -> ready.at("/spec/podCIDRs").valueStream()).map(JsonNode::asText).toList());
+        var node = hasReported(name) ? find(Node.TYPE, "", name) : Optional.<Node>empty();
+        ranges.put(i, node.filter(each -> each.status().isTrue("Ready") || ClusterNetwork.awaitsPlugin(each)).stream()
+            .flatMap(ready -> ready.spec().podCIDRs().stream()).toList());
         return !ranges.getOrDefault(i, List.of()).isEmpty();
       });
       executor.say("  " + name + (layout.settings().get(Setting.POD_NETWORK).equals("none")
@@ -197,17 +198,11 @@ final class Readiness implements AutoCloseable {
 
   /** After a restart, a node is Ready in the API before its agent runs again. */
   private boolean hasReported(String node) {
-    return !executor.hasStarted(node) || find(ResourceTypes.LEASES, "kube-node-lease", node)
-        .map(lease -> lease.at("/spec/renewTime")).filter(JsonNode::isTextual)
-        .filter(time -> Instant.parse(time.asText()).isAfter(start)).isPresent();
+    return !executor.hasStarted(node) || find(Lease.TYPE, "kube-node-lease", node)
+        .flatMap(lease -> lease.spec().renewTime()).filter(start::isBefore).isPresent();
   }
 
-  private static boolean isReady(JsonNode node) {
-    return node.at("/status/conditions").valueStream().anyMatch(condition ->
-        condition.path("type").asText().equals("Ready") && condition.path("status").asText().equals("True"));
-  }
-
-  private Optional<JsonNode> find(ResourceType type, String namespace, String name) {
+  private <T extends ApiObject> Optional<T> find(ObjectType<T> type, String namespace, String name) {
     try {
       return Optional.of(new RestClient(server(0)).get(type, new ObjectKey(namespace, name)));
     } catch (Refusal | Unreachable _) {

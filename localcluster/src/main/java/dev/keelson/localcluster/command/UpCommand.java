@@ -10,7 +10,7 @@ import dev.keelson.localcluster.machine.SavedSettings;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.Settings;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.value.OptionalPart;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,9 +1,6 @@
 package dev.keelson.localcluster.kubeconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -11,11 +8,22 @@ import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
 import dev.keelson.base.TextFile;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.orchestrator.codec.SettingsFile;
+import dev.keelson.orchestrator.types.clientcmd.v1.Cluster;
+import dev.keelson.orchestrator.types.clientcmd.v1.Config;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedAuthInfo;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedCluster;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedContext;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedExtension;
+import dev.keelson.orchestrator.view.KeyedList;
+import dev.keelson.orchestrator.view.ListView;
+import dev.keelson.orchestrator.view.View;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The content of a kubeconfig. A local cluster has a cluster, a user and a context of one name in it; an extension of
@@ -24,29 +32,32 @@ import java.util.function.Predicate;
 final class Contexts {
   private static final String NAME = "keelson";
   private static final String EXTENSION = "keelson.dev/local-cluster";
-  private static final List<String> LISTS = List.of("clusters", "contexts", "users");
-  private static final String CURRENT = "current-context";
 
-  private final ObjectNode tree;
+  private final Config config;
 
-  private Contexts(ObjectNode tree) {
-    this.tree = tree;
+  private Contexts(Config config) {
+    this.config = config;
   }
 
   /** An empty file has no entries. */
   static Contexts parse(TextFile file) throws IOException {
     if (file.firstLine() == 0) {
-      return new Contexts(JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Config"));
+      return new Contexts(Config.empty().setApiVersion("v1").setKind("Config"));
     }
-    var tree = new SettingsFile(file).object();
-    if (!tree.path("kind").asText("Config").equals("Config")
-        || LISTS.stream().anyMatch(list -> tree.hasNonNull(list) && !tree.path(list).isArray())) {
+    var config = Config.of(new SettingsFile(file).object());
+    if ((config.hasKind() && !config.kind().equals("Config"))
+        || lists(config).map(ListView::json)
+            .anyMatch(list -> list.isObject() || (list.isValueNode() && !list.isNull()))) {
       throw file.error(0, "this is not a kubeconfig");
     }
     if (file.lines().stream().skip(file.firstLine()).anyMatch(line -> line.startsWith("---"))) {
       throw file.error(0, "it has several YAML documents, of which all but the first would be lost");
     }
-    return new Contexts(tree);
+    return new Contexts(config);
+  }
+
+  private static Stream<KeyedList<?>> lists(Config config) {
+    return Stream.of(config.clusters(), config.contexts(), config.users());
   }
 
   /**
@@ -58,58 +69,57 @@ final class Contexts {
    */
   String add(Layout layout, Contexts administrator, Predicate<Path> exists) {
     var own = layout.directory();
-    boolean isFree = LISTS.stream().allMatch(list -> entry(list, NAME).isEmpty())
+    boolean isFree = lists(config).allMatch(list -> list.find(NAME).isEmpty())
         || directory(NAME).filter(other -> other.equals(own) || !exists.test(other)).isPresent();
     var name = ownNames(own).stream().findFirst().orElse(isFree ? NAME : NAME + "-" + layout.name().substring(1));
-    var cluster = put("clusters", name).putObject("cluster");
-    cluster.set("certificate-authority-data", administrator.tree.at("/clusters/0/cluster/certificate-authority-data"));
-    cluster.putArray("extensions").addObject().put("name", EXTENSION).putObject("extension")
-        .put("directory", own.toString());
-    cluster.put("server", layout.apiUrl(0));
+    var cluster = Cluster.empty();
+    administrator.config.clusters().stream().findFirst()
+        .ifPresent(first -> cluster.setCertificateAuthorityDataText(first.cluster().certificateAuthorityDataText()));
+    cluster.editExtensions().add(NamedExtension.empty().setName(EXTENSION)
+        .setExtension(JsonNodeFactory.instance.objectNode().put("directory", own.toString())));
+    entry(config.editClusters(), name, NamedCluster.empty()::setName).setCluster(cluster.setServer(layout.apiUrl(0)));
     // The user may have chosen a namespace for it.
-    put("contexts", name).withObjectProperty("context").put("cluster", name).put("user", name);
-    put("users", name).set("user", administrator.tree.at("/users/0/user"));
-    tree.put(CURRENT, name);
+    entry(config.editContexts(), name, NamedContext.empty()::setName).editContext().setCluster(name).setUser(name);
+    entry(config.editUsers(), name, NamedAuthInfo.empty()::setName)
+        .setUser(administrator.config.users().stream().findFirst().orElse(NamedAuthInfo.ABSENT).user());
+    config.setCurrentContext(name);
     return name;
   }
 
   /** False if it has no entries of that cluster. */
   boolean remove(Path directory) {
     var names = ownNames(directory);
-    for (var list : LISTS) {
-      if (tree.path(list) instanceof ArrayNode entries) {
-        entries.removeIf(entry -> names.contains(entry.path("name").asText()));
-      }
-    }
-    if (names.contains(tree.path(CURRENT).asText())) {
-      tree.put(CURRENT, "");
+    config.clusters().removeIf(entry -> names.contains(entry.name()));
+    config.contexts().removeIf(entry -> names.contains(entry.name()));
+    config.users().removeIf(entry -> names.contains(entry.name()));
+    if (names.contains(config.currentContext())) {
+      config.setCurrentContext("");
     }
     return !names.isEmpty();
   }
 
   private List<String> ownNames(Path directory) {
-    return tree.path("clusters").valueStream().map(entry -> entry.path("name").asText())
+    return config.clusters().stream().map(NamedCluster::name)
         .filter(name -> directory(name).equals(Optional.of(directory))).toList();
   }
 
   private Optional<Path> directory(String name) {
-    return entry("clusters", name).stream().flatMap(entry -> entry.at("/cluster/extensions").valueStream())
-        .filter(extension -> extension.path("name").asText().equals(EXTENSION))
-        .map(extension -> Path.of(extension.at("/extension/directory").asText())).findFirst();
+    return config.clusters().find(name).flatMap(entry -> entry.cluster().extensions().find(EXTENSION))
+        .map(entry -> Path.of(entry.extension().path("directory").asText()));
   }
 
-  private Optional<JsonNode> entry(String list, String name) {
-    return tree.path(list).valueStream().filter(entry -> entry.path("name").asText().equals(name)).findFirst();
-  }
-
-  private ObjectNode put(String list, String name) {
-    return (ObjectNode) entry(list, name).orElseGet(() -> tree.withArrayProperty(list).addObject().put("name", name));
+  /** The entry with this name, which is added if there is none. */
+  private static <T extends View> T entry(KeyedList<T> list, String name, Function<String, T> create) {
+    return list.find(name).orElseGet(() -> {
+      list.add(create.apply(name));
+      return list.getLast();
+    });
   }
 
   String yaml() throws IOException {
     return new YAMLMapper(YAMLFactory.builder().stringQuotingChecker(new Quoting())
         .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).disable(YAMLGenerator.Feature.SPLIT_LINES)
-        .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).build()).writeValueAsString(tree);
+        .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).build()).writeValueAsString(config.json());
   }
 
   /** Jackson's own rule would turn texts such as 0123 or 1e3 into numbers. */

@@ -6,6 +6,7 @@ import static dev.keelson.localcluster.kubectl.Translation.today;
 import dev.keelson.base.UserError;
 import dev.keelson.localcluster.kubectl.Arguments.Flag;
 import dev.keelson.localcluster.kubectl.Generator.Kind;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +58,7 @@ record Run(Arguments line, RunObjects objects) {
   /** A merge patch replaces a list, so it has to contain the whole container. */
   private String podOverrides() {
     var pod = objects.workload().retain("apiVersion", "metadata", "spec");
-    pod.withObjectProperty("metadata").remove("creationTimestamp");
+    Pod.of(pod).editMetadata().removeCreationTimestamp();
     return pod.toString();
   }
 

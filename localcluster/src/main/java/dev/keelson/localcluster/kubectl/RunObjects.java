@@ -3,12 +3,33 @@ package dev.keelson.localcluster.kubectl;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.localcluster.kubectl.Generator.Kind;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStrategy;
+import dev.keelson.orchestrator.types.batch.v1.ConcurrencyPolicy;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.types.core.v1.EnvVar;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.meta.v1.LabelSelector;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.meta.v1.PartialObjectMetadata;
+import dev.keelson.orchestrator.value.IntOrString;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,104 +51,105 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
   ObjectNode workload() {
     var kind = generator.kind();
     var object = object(generator.apiVersion(), kind.title);
-    var spec = object.putObject("spec");
     switch (kind) {
-      case DEPLOYMENT -> {
-        spec.putObject("selector").set("matchLabels", labels());
-        spec.putObject("strategy");
-        spec.set("template", template());
-      }
-      case REPLICATION_CONTROLLER -> {
-        spec.set("selector", labels());
-        spec.set("template", template());
-      }
-      case JOB -> spec.set("template", template());
-      case CRON_JOB -> spec.put("schedule", line.value("schedule").orElseThrow()).put("concurrencyPolicy", "Allow")
-          .putObject("jobTemplate").putObject("spec").set("template", template());
-      case POD -> spec.setAll(podSpec());
-    }
-    if (kind.hasReplicas()) {
-      spec.put("replicas", number("replicas", 0, Integer.MAX_VALUE).orElse(1));
+      case DEPLOYMENT -> Deployment.of(object).editSpec().setSelector(LabelSelector.empty().setMatchLabels(labels()))
+          .setStrategy(DeploymentStrategy.empty()).setTemplate(template()).setReplicas(replicas());
+      case REPLICATION_CONTROLLER -> ReplicationController.of(object).editSpec().setSelector(labels())
+          .setTemplate(template()).setReplicas(replicas());
+      case JOB -> Job.of(object).editSpec().setTemplate(template());
+      case CRON_JOB -> CronJob.of(object).editSpec().setSchedule(line.value("schedule").orElseThrow())
+          .setConcurrencyPolicy(ConcurrencyPolicy.ALLOW).editJobTemplate().editSpec().setTemplate(template());
+      case POD -> Pod.of(object).setSpec(podSpec());
     }
     if (line.isOn("record")) {
-      object.withObject("/metadata/annotations").put(Translation.CHANGE_CAUSE, changeCause());
+      ApiObject.of(object).editMetadata().editAnnotations().put(Translation.CHANGE_CAUSE, changeCause());
     }
     line.value("overrides").ifPresent(text -> merge(object, parse(text)));
     return object;
   }
 
-  ObjectNode service() {
+  private int replicas() {
+    return number("replicas", 0, Integer.MAX_VALUE).orElse(1);
+  }
+
+  Service service() {
     int port = number("port", 1, PORT_MAX)
         .orElseThrow(() -> new UserError("--expose needs the port of the container: add --port"));
-    var service = object("v1", "Service");
-    var spec = service.putObject("spec");
-    spec.set("selector", labels());
-    spec.putArray("ports").addObject().put("port", port).put("protocol", "TCP").put("targetPort", port);
+    var service = Service.of(object("v1", "Service"));
+    service.editSpec().setSelector(labels()).editPorts()
+        .add(ServicePort.empty().setPort(port).setProtocol(Protocol.TCP).setTargetPort(IntOrString.of(port)));
     return service;
   }
 
   private ObjectNode object(String apiVersion, String kind) {
-    var object = JsonNodeFactory.instance.objectNode().put("apiVersion", apiVersion).put("kind", kind);
-    var metadata = object.putObject("metadata").putNull("creationTimestamp").put("name", name);
-    metadata.set("labels", labels());
-    line.value("namespace").ifPresent(namespace -> metadata.put("namespace", namespace));
+    var metadata = newMetadata().setName(name).setLabels(labels());
+    line.value("namespace").ifPresent(metadata::setNamespace);
     if (kind.equals(Kind.POD.title)) {
       annotate(metadata);
     }
+    var object = PartialObjectMetadata.empty().setApiVersion(apiVersion).setKind(kind).setMetadata(metadata).tree();
     object.putObject("status");
     return object;
   }
 
-  private ObjectNode template() {
-    var template = JsonNodeFactory.instance.objectNode();
-    var metadata = template.putObject("metadata").putNull("creationTimestamp");
-    metadata.set("labels", labels());
-    annotate(metadata);
-    template.set("spec", podSpec());
-    return template;
+  private static ObjectMeta newMetadata() {
+    var metadata = ObjectMeta.empty();
+    metadata.setNull(ObjectMeta.CREATION_TIMESTAMP_FIELD);
+    return metadata;
   }
 
-  private void annotate(ObjectNode metadata) {
+  private PodTemplateSpec template() {
+    var metadata = newMetadata().setLabels(labels());
+    annotate(metadata);
+    return PodTemplateSpec.empty().setMetadata(metadata).setSpec(podSpec());
+  }
+
+  private void annotate(ObjectMeta metadata) {
     if (line.has("annotations")) {
-      metadata.set("annotations", pairs("annotations", line.values("annotations").stream()));
+      metadata.setAnnotations(pairs("annotations", line.values("annotations").stream()));
     }
   }
 
-  private ObjectNode podSpec() {
-    var spec = JsonNodeFactory.instance.objectNode();
-    spec.putArray("containers").add(container());
-    line.value("serviceaccount").ifPresent(account -> spec.put("serviceAccountName", account));
-    return generator.kind().hasReplicas() ? spec : spec.put("restartPolicy", generator.restartPolicy(line));
+  private PodSpec podSpec() {
+    var spec = PodSpec.empty().setContainers(List.of(container()));
+    line.value("serviceaccount").ifPresent(spec::setServiceAccountName);
+    return generator.kind().hasReplicas() ? spec : spec.setRestartPolicyText(generator.restartPolicy(line));
   }
 
-  private ObjectNode container() {
-    var container = JsonNodeFactory.instance.objectNode().put("name", name)
-        .put("image", line.value("image").orElseThrow());
-    command.forEach(word -> container.withArrayProperty(line.isOn("command") ? "command" : "args").add(word));
-    pairs("env", line.values("env").stream()).forEachEntry(
-        (key, value) -> container.withArrayProperty("env").addObject().put("name", key).set("value", value));
-    line.value("image-pull-policy").ifPresent(policy -> container.put("imagePullPolicy", policy));
+  private Container container() {
+    var container = Container.empty().setName(name).setImage(line.value("image").orElseThrow());
+    command.forEach(word -> (line.isOn("command") ? container.editCommand() : container.editArgs()).add(word));
+    pairs("env", line.values("env").stream())
+        .forEach((key, value) -> container.editEnv().add(EnvVar.empty().setName(key).setValue(value)));
+    line.value("image-pull-policy").ifPresent(container::setImagePullPolicyText);
     if (line.value("hostport").isPresent() && line.value("port").isEmpty()) {
       throw new UserError("--hostport needs the port of the container: add --port");
     }
     number("port", 1, PORT_MAX).ifPresent(port -> {
-      var entry = container.putArray("ports").addObject().put("containerPort", port);
-      number("hostport", 1, PORT_MAX).ifPresent(hostPort -> entry.put("hostPort", hostPort));
+      var entry = ContainerPort.empty().setContainerPort(port);
+      number("hostport", 1, PORT_MAX).ifPresent(entry::setHostPort);
+      container.editPorts().add(entry);
     });
-    var resources = container.putObject("resources");
-    Stream.of("limits", "requests").forEach(flag -> list(flag).ifPresent(amounts -> resources.set(flag, amounts)));
-    Stream.of("stdin", "tty").filter(line::isOn).forEach(flag -> container.put(flag, true));
+    var resources = container.editResources();
+    list("limits").ifPresent(amounts -> resources.editLimits().texts().putAll(amounts));
+    list("requests").ifPresent(amounts -> resources.editRequests().texts().putAll(amounts));
+    if (line.isOn("stdin")) {
+      container.setStdin(true);
+    }
+    if (line.isOn("tty")) {
+      container.setTty(true);
+    }
     if (line.isOn("stdin") && generator.kind() == Kind.POD && !line.isOn("leave-stdin-open")) {
-      container.put("stdinOnce", true);
+      container.setStdinOnce(true);
     }
     if (line.isOn("privileged")) {
-      container.putObject("securityContext").put("privileged", true);
+      container.editSecurityContext().setPrivileged(true);
     }
     return container;
   }
 
-  private ObjectNode labels() {
-    return list("labels").orElseGet(() -> JsonNodeFactory.instance.objectNode().put("run", name));
+  private Map<String, String> labels() {
+    return list("labels").orElseGet(() -> Map.of("run", name));
   }
 
   /** In kubectl's format: the operands, then the flags by name, each with a value. */
@@ -137,12 +159,12 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
     return String.join(" ", Translation.join(List.of("kubectl", "run", name), command, flags));
   }
 
-  private Optional<ObjectNode> list(String flag) {
+  private Optional<Map<String, String>> list(String flag) {
     return line.value(flag).map(text -> pairs(flag, Stream.of(text.split(",", -1))));
   }
 
-  private static ObjectNode pairs(String flag, Stream<String> pairs) {
-    var object = JsonNodeFactory.instance.objectNode();
+  private static Map<String, String> pairs(String flag, Stream<String> pairs) {
+    var object = new LinkedHashMap<String, String>();
     pairs.forEach(pair -> {
       int equals = pair.indexOf('=');
       if (equals < 1) {

@@ -1,9 +1,12 @@
 package dev.keelson.localcluster.lab;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Subject;
 
 /** The service account whose token tutorials read to log in to a dashboard. They assume that it exists. */
 final class AdminUser {
@@ -14,23 +17,17 @@ final class AdminUser {
 
   /** Leaves objects that exist as they are. */
   static void create(ApiClient client) {
-    client.createIfAbsent(ResourceTypes.SERVICE_ACCOUNTS, NAMESPACE, named());
-
-    var binding = named();
-    binding.putObject("roleRef").put("apiGroup", ResourceTypes.CLUSTER_ROLES.group()).put("kind", "ClusterRole")
-        .put("name", "cluster-admin");
-    binding.putArray("subjects").addObject().put("kind", "ServiceAccount").put("namespace", NAMESPACE)
-        .put("name", NAME);
-    client.createIfAbsent(ResourceTypes.CLUSTER_ROLE_BINDINGS, "", binding);
-
-    var token = named().put("type", "kubernetes.io/service-account-token");
-    token.withObject("/metadata/annotations").put("kubernetes.io/service-account.name", NAME);
-    client.createIfAbsent(ResourceTypes.SECRETS, NAMESPACE, token);
+    client.createIfAbsent(ServiceAccount.TYPE, NAMESPACE, ServiceAccount.empty().setMetadata(named()));
+    var binding = ClusterRoleBinding.empty().setMetadata(named());
+    binding.editRoleRef().setApiGroup(ClusterRole.TYPE.group()).setKind("ClusterRole").setName("cluster-admin");
+    binding.editSubjects().add(Subject.empty().setKind("ServiceAccount").setNamespace(NAMESPACE).setName(NAME));
+    client.createIfAbsent(ClusterRoleBinding.TYPE, "", binding);
+    var token = Secret.empty().setMetadata(named()).setType("kubernetes.io/service-account-token");
+    token.editMetadata().editAnnotations().put("kubernetes.io/service-account.name", NAME);
+    client.createIfAbsent(Secret.TYPE, NAMESPACE, token);
   }
 
-  private static ObjectNode named() {
-    var object = JsonNodeFactory.instance.objectNode();
-    object.putObject("metadata").put("name", NAME);
-    return object;
+  private static ObjectMeta named() {
+    return ObjectMeta.empty().setName(NAME);
   }
 }

@@ -1,15 +1,15 @@
 package dev.keelson.localcluster.lab;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.localcluster.LocalCluster;
-import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.io.IOException;
 import java.util.List;
 
@@ -24,14 +24,14 @@ record ClusterApi(LocalCluster cluster) {
   }
 
   /** From the first node that is running. */
-  List<ObjectNode> list(ResourceType type) throws IOException {
+  <T extends ApiObject> List<T> list(ObjectType<T> type) throws IOException {
     var nodes = cluster.nodes();
     return list(type, nodes.indexOf(firstRunning(nodes)));
   }
 
-  List<ObjectNode> list(ResourceType type, int index) throws IOException {
+  <T extends ApiObject> List<T> list(ObjectType<T> type, int index) throws IOException {
     try (var server = connect(index)) {
-      return new RestClient(server).list(type, Selection.ALL).items();
+      return new RestClient(server).list(type, Selection.ALL);
     }
   }
 

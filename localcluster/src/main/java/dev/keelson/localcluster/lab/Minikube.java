@@ -2,11 +2,10 @@ package dev.keelson.localcluster.lab;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.UserError;
 import dev.keelson.localcluster.LocalCluster;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -84,7 +83,7 @@ public final class Minikube implements Runnable {
     for (int i = 0; i < nodes.size(); i++) {
       var node = nodes.get(i);
       boolean serves = node.isRunning() && api.isReady(i);
-      boolean isReady = serves && api.list(ResourceTypes.NODES, i).stream().anyMatch(each -> isReady(each, node));
+      boolean isReady = serves && api.list(Node.TYPE, i).stream().anyMatch(each -> isReady(each, node));
       out().printf("%s%ntype: Control Plane%nhost: %s%nkubelet: %s%napiserver: %s%n%n", node.name(),
           state(node.isRunning()), node.isRunning() && !serves ? "Unknown" : state(isReady), state(serves));
       allRun &= isReady;
@@ -92,9 +91,8 @@ public final class Minikube implements Runnable {
     return allRun ? 0 : STOPPED;
   }
 
-  private static boolean isReady(JsonNode object, LocalCluster.Node node) {
-    return Metadata.name(object).equals(node.name()) && object.at("/status/conditions").valueStream()
-        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
+  private static boolean isReady(Node object, LocalCluster.Node node) {
+    return object.name().equals(node.name()) && object.status().isTrue("Ready");
   }
 
   private static String state(boolean runs) {
@@ -192,11 +190,11 @@ public final class Minikube implements Runnable {
       @Option(names = "--https", description = "Print https URLs.") boolean https,
       @Mixin UrlFlag url) throws IOException {
     if (name.equals("list")) {
-      var services = new ClusterApi(cluster()).list(ResourceTypes.SERVICES);
+      var services = new ClusterApi(cluster()).list(Service.TYPE);
       var row = "%-16s %-24s %s%n";
       out().printf(row, "NAMESPACE", "NAME", "URL");
-      services.stream().filter(each -> namespace == null || Metadata.namespace(each).equals(namespace)).forEach(each ->
-          out().printf(row, Metadata.namespace(each), Metadata.name(each), String.join(" ", urls(each, https))));
+      services.stream().filter(each -> namespace == null || each.namespace().equals(namespace)).forEach(each ->
+          out().printf(row, each.namespace(), each.name(), String.join(" ", urls(each, https))));
       return;
     }
     var wanted = namespace == null ? "default" : namespace;
@@ -206,28 +204,28 @@ public final class Minikube implements Runnable {
     url.explain(err());
   }
 
-  private Optional<? extends JsonNode> find(String namespace, String name) throws IOException {
-    return new ClusterApi(cluster()).list(ResourceTypes.SERVICES).stream()
-        .filter(service -> Metadata.namespace(service).equals(namespace) && Metadata.name(service).equals(name))
+  private Optional<Service> find(String namespace, String name) throws IOException {
+    return new ClusterApi(cluster()).list(Service.TYPE).stream()
+        .filter(service -> service.namespace().equals(namespace) && service.name().equals(name))
         .findFirst();
   }
 
   /** In any namespace. */
-  private Optional<? extends JsonNode> named(String name) throws IOException {
-    return new ClusterApi(cluster()).list(ResourceTypes.SERVICES).stream()
-        .filter(service -> Metadata.name(service).equals(name)).findFirst();
+  private Optional<Service> named(String name) throws IOException {
+    return new ClusterApi(cluster()).list(Service.TYPE).stream()
+        .filter(service -> service.name().equals(name)).findFirst();
   }
 
-  private void printUrls(JsonNode service, boolean https) {
+  private void printUrls(Service service, boolean https) {
     var urls = urls(service, https);
     if (urls.isEmpty()) {
-      throw new UserError("the Service \"" + Metadata.name(service) + "\" has no cluster IP or no TCP port: use"
+      throw new UserError("the Service \"" + service.name() + "\" has no cluster IP or no TCP port: use"
           + " \"kubectl port-forward\" to reach one of its pods");
     }
     urls.forEach(out()::println);
   }
 
-  private List<String> urls(JsonNode service, boolean https) {
+  private List<String> urls(Service service, boolean https) {
     return ServiceUrls.of(service, ClusterApi.firstRunning(cluster().nodes()).address(), https);
   }
 

@@ -1,6 +1,7 @@
 package dev.keelson.localcluster.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.List;
 
 /** The URLs at which the machine reaches a Service. */
@@ -8,14 +9,14 @@ final class ServiceUrls {
   private ServiceUrls() {}
 
   /** One for each TCP port: its node port, or else the cluster IP, to which the machine has a route. */
-  static List<String> of(JsonNode service, String nodeAddress, boolean https) {
-    var clusterIp = service.at("/spec/clusterIP").asText("");
+  static List<String> of(Service service, String nodeAddress, boolean https) {
+    var clusterIp = service.spec().clusterIP();
     if (clusterIp.isEmpty() || clusterIp.equals("None")) {
       return List.of();
     }
     var host = clusterIp.contains(":") ? "[" + clusterIp + "]" : clusterIp;
-    return service.at("/spec/ports").valueStream().filter(port -> port.path("protocol").asText("TCP").equals("TCP"))
-        .map(port -> (https || port.path("port").asInt() == 443 ? "https://" : "http://") + (port.has("nodePort")
-            ? nodeAddress + ":" + port.path("nodePort").asInt() : host + ":" + port.path("port").asInt())).toList();
+    return service.spec().ports().stream().filter(port -> port.protocol().orElse(Protocol.TCP) == Protocol.TCP)
+        .map(port -> (https || port.port() == 443 ? "https://" : "http://") + (port.hasNodePort()
+            ? nodeAddress + ":" + port.nodePort() : host + ":" + port.port())).toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.plan;
 
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.value.OptionalPart;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -105,8 +106,8 @@ final class MinikubeTest {
         {"spec": {"clusterIP": "fd00::9", "ports": [
           {"port": 80, "nodePort": 30080}, {"port": 443}, {"port": 53, "protocol": "UDP"}]}}""");
     assertEquals(List.of("http://10.89.0.11:30080", "https://[fd00::9]:443"),
-        ServiceUrls.of(service, "10.89.0.11", false));
+        ServiceUrls.of(Service.of(service), "10.89.0.11", false));
     var headless = json.readTree("{\"spec\": {\"clusterIP\": \"None\", \"ports\": [{\"port\": 80}]}}");
-    assertEquals(List.of(), ServiceUrls.of(headless, "10.89.0.11", false));
+    assertEquals(List.of(), ServiceUrls.of(Service.of(headless), "10.89.0.11", false));
   }
 }

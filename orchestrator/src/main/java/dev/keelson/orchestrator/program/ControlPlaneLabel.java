@@ -1,16 +1,14 @@
 package dev.keelson.orchestrator.program;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Causes;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
@@ -39,11 +37,11 @@ record ControlPlaneLabel(ApiClient client, String name, List<String> addresses) 
     var key = ObjectKey.of(name);
     var selection = Selection.ofFields("metadata.name=" + name);
     try (var queue = new WorkQueue<ObjectKey>(SystemTime.CLOCK, BACKOFF);
-        var informer = Informer.start(client, ResourceTypes.NODES, selection, SystemRandom.seeded())) {
+        var informer = TypedInformer.start(client, Node.TYPE, selection, SystemRandom.seeded())) {
       var _ = informer.listen((_, after) -> after.filter(this::needsLabel).ifPresent(_ -> queue.add(key)));
       while (queue.take().isPresent()) {
         try {
-          informer.indexer().get(key).ifPresent(this::reconcile);
+          informer.lister().get(key).ifPresent(this::reconcile);
           queue.forget(key);
         } catch (RuntimeException failed) {
           LOG.warn("Failed to add the label {} to node {}; will retry: {}", LABEL, name, Causes.of(failed));
@@ -56,17 +54,17 @@ record ControlPlaneLabel(ApiClient client, String name, List<String> addresses) 
     }
   }
 
-  void reconcile(ObjectNode node) {
+  void reconcile(Node node) {
     if (needsLabel(node)) {
-      var patch = JsonNodeFactory.instance.objectNode();
-      patch.putObject("metadata").putObject("labels").put(LABEL, "");
-      client.sendPatch(ResourceTypes.NODES, ObjectKey.of(name), Patch.merge(patch));
+      var patch = Node.empty();
+      patch.editMetadata().editLabels().put(LABEL, "");
+      client.sendPatch(Node.TYPE, ObjectKey.of(name), Patch.merge(patch));
     }
   }
 
-  private boolean needsLabel(ObjectNode node) {
+  private boolean needsLabel(Node node) {
     var own = addresses.stream().flatMap(address -> IpSyntax.parse(address).stream()).toList();
-    return !node.at("/metadata/labels").has(LABEL) && node.at("/status/addresses").findValuesAsText("address").stream()
-        .flatMap(address -> IpSyntax.parse(address).stream()).anyMatch(own::contains);
+    return !node.metadata().labels().containsKey(LABEL) && node.status().addresses().stream()
+        .flatMap(address -> IpSyntax.parse(address.address()).stream()).anyMatch(own::contains);
   }
 }

@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.scheduler.profile.BadConfiguration;
 import dev.keelson.orchestrator.scheduler.profile.ConfigurationPage;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
 import dev.keelson.orchestrator.zpages.FlagValues;
 import dev.keelson.orchestrator.zpages.ZPages;
 import java.io.IOException;
@@ -74,7 +75,7 @@ public final class SchedulerCommand implements Callable<Integer> {
       var servers = master.servers();
       var metrics = new WorkMetrics();
       var source = config == null ? null : SettingsFile.read(config);
-      var file = source == null ? SchedulerConfiguration.USUAL : source.plainObject();
+      var file = source == null ? SchedulerConfiguration.USUAL : KubeSchedulerConfiguration.of(source.plainObject());
       var configuration = source == null ? SchedulerConfiguration.usual() : configuration(source);
       var transport = parts.add(ServerRing.read(kubeconfigs(configuration), servers, "kube-scheduler"));
       var client = new RestClient(new MeteredTransport(transport, metrics.client(), SystemTime.CLOCK));
@@ -100,7 +101,7 @@ public final class SchedulerCommand implements Callable<Integer> {
   }
 
   private static SchedulerConfiguration configuration(SettingsFile source) throws IOException {
-    var file = source.plainObject();
+    var file = KubeSchedulerConfiguration.of(source.plainObject());
     for (var warning : SchedulerConfiguration.warnings(file)) {
       LOG.warn("{}", source.error(warning).getMessage());
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.codec.encode.YamlText;
+import dev.keelson.orchestrator.types.core.v1.Container;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,7 +45,7 @@ public record Addon(String name, String description, String usage) {
   public List<String> images() {
     return objects().stream().map(object -> object.path("spec"))
         .flatMap(spec -> Stream.of("initContainers", "containers").flatMap(list -> spec.findValues(list).stream()))
-        .filter(JsonNode::isArray).flatMap(JsonNode::valueStream).map(container -> container.path("image").asText())
+        .filter(JsonNode::isArray).flatMap(JsonNode::valueStream).map(container -> Container.of(container).image())
         .distinct().toList();
   }
 

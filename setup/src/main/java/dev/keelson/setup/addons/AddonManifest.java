@@ -7,7 +7,10 @@ import dev.keelson.base.Sha256;
 import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.codec.ManifestText;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.LocalObjectReference;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
@@ -31,8 +34,9 @@ final class AddonManifest {
       var filled = new HashMap<String, String>();
       for (var object : objects) {
         if (object.has(DATA_FILES)) {
-          fill(object);
-          filled.put(Metadata.name(object), object.path("data").toString());
+          var configMap = ConfigMap.of(object);
+          fill(configMap);
+          filled.put(configMap.name(), configMap.data().json().toString());
         }
       }
       objects.forEach(object -> addChecksum(object, filled));
@@ -42,18 +46,19 @@ final class AddonManifest {
     }
   }
 
-  private static void fill(ObjectNode configMap) throws IOException {
-    for (var path : configMap.remove(DATA_FILES)) {
-      configMap.withObjectProperty("data").put(path.asText().replaceFirst(".*/", ""), text(path.asText()).text());
+  private static void fill(ConfigMap configMap) throws IOException {
+    for (var path : configMap.tree().remove(DATA_FILES)) {
+      configMap.editData().put(path.asText().replaceFirst(".*/", ""), text(path.asText()).text());
     }
   }
 
   private static void addChecksum(ObjectNode object, Map<String, String> configMaps) {
-    var mounted = String.join("", object.at("/spec/template/spec/volumes").findValues("configMap").stream()
-        .map(source -> configMaps.getOrDefault(source.path("name").asText(), "")).toList());
+    var template = Deployment.of(object).spec().template(); // DaemonSets and StatefulSets have it in the same place
+    // The search also finds the sources of projected volumes.
+    var mounted = String.join("", template.spec().volumes().json().findValues(Volume.CONFIG_MAP_FIELD).stream()
+        .map(source -> configMaps.getOrDefault(LocalObjectReference.of(source).name(), "")).toList());
     if (!mounted.isEmpty()) {
-      object.withObject("/spec/template/metadata/annotations")
-          .put(CHECKSUM, Sha256.hex(mounted));
+      template.editMetadata().editAnnotations().put(CHECKSUM, Sha256.hex(mounted));
     }
   }
 

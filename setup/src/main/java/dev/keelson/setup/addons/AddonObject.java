@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.apply.Location;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.object.Metadata;
-import java.util.stream.Stream;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import java.util.stream.IntStream;
 
 /** An object of an add-on, as the cluster has it. */
 record AddonObject(Location location, ObjectNode body) {
@@ -19,16 +21,20 @@ record AddonObject(Location location, ObjectNode body) {
   /** A workload is ready when its rollout is complete, and any other object as soon as it exists. */
   boolean isReady() {
     if (id().is("apps", "DaemonSet")) {
-      return hasRolledOut("/status/desiredNumberScheduled", "updatedNumberScheduled", "numberAvailable");
+      var status = DaemonSet.of(body).status();
+      return hasRolledOut(status.observedGeneration(), status.desiredNumberScheduled(),
+          IntStream.of(status.updatedNumberScheduled(), status.numberAvailable()));
     }
-    return !(id().is("apps", "Deployment") || id().is("apps", "StatefulSet"))
-        || hasRolledOut("/spec/replicas", "replicas", "updatedReplicas", "availableReplicas");
+    if (id().is("apps", "Deployment") || id().is("apps", "StatefulSet")) {
+      var workload = Deployment.of(body); // a StatefulSet has these fields too
+      var status = workload.status();
+      return hasRolledOut(status.observedGeneration(), workload.spec().replicas().orElse(0),
+          IntStream.of(status.replicas(), status.updatedReplicas(), status.availableReplicas()));
+    }
+    return true;
   }
 
-  private boolean hasRolledOut(String wantedPath, String... counts) {
-    var status = body.path("status");
-    int wanted = body.at(wantedPath).asInt();
-    return wanted > 0 && status.path("observedGeneration").asLong() >= Metadata.generation(body)
-        && Stream.of(counts).allMatch(count -> status.path(count).asInt() == wanted);
+  private boolean hasRolledOut(long observedGeneration, int wanted, IntStream counts) {
+    return wanted > 0 && observedGeneration >= Metadata.generation(body) && counts.allMatch(count -> count == wanted);
   }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.apply.Applier;
 import dev.keelson.orchestrator.client.apply.Inventories;
@@ -16,9 +15,16 @@ import dev.keelson.orchestrator.client.apply.Location;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.client.apply.ServedKinds;
 import dev.keelson.orchestrator.object.DefaultClass;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.view.View;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,8 +94,8 @@ public final class ClusterAddon {
     var owned = owned(existing);
     if (owned.stream().allMatch(object -> object.id().holdsData())) {
       boolean hasData = owned.stream().anyMatch(object -> object.id().is("", "Namespace"))
-          && client.list(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, Selection.of(addon.namespace())).items().stream()
-              .anyMatch(claim -> !Metadata.isDeleting(claim));
+          && client.list(PersistentVolumeClaim.TYPE, Selection.of(addon.namespace())).stream()
+              .anyMatch(claim -> !claim.isDeleting());
       return hasData ? State.DISABLED_WITH_DATA : State.DISABLED;
     }
     var present = owned.stream().map(AddonObject::id).toList();
@@ -172,7 +178,7 @@ public final class ClusterAddon {
         leftOut.add(ObjectId.of(object));
       } else {
         throw new UserError("cannot enable " + addon.name() + ": the cluster does not serve "
-            + object.path("kind").asText() + " in " + object.path("apiVersion").asText());
+            + ApiObject.of(object).kind() + " in " + ApiObject.of(object).apiVersion());
       }
     }
     return leftOut;
@@ -202,19 +208,18 @@ public final class ClusterAddon {
   }
 
   private boolean hasCrdFor(ObjectId id) {
-    return manifest.stream().anyMatch(object -> ObjectId.of(object).isCrd()
-        && id.is(object.at("/spec/group").asText(), object.at("/spec/names/kind").asText()));
+    return manifest.stream().filter(object -> ObjectId.of(object).isCrd()).map(CustomResourceDefinition::of)
+        .anyMatch(crd -> id.is(crd.spec().group(), crd.spec().names().kind()));
   }
 
   /** Without a default class, the claim would stay Pending until the time is up. */
   private boolean lacksStorageClass(ObjectId id, ObjectNode applied) {
     if (id.is("", "PersistentVolumeClaim")) {
-      return !applied.path("spec").has("storageClassName");
+      return !PersistentVolumeClaim.of(applied).spec().hasStorageClassName();
     }
-    return applied.at("/spec/volumeClaimTemplates").valueStream()
-            .anyMatch(claim -> !claim.path("spec").has("storageClassName"))
-        && DefaultClass.of(client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items(),
-            VolumeAnnotations.DEFAULT_CLASS).isEmpty();
+    return StatefulSet.of(applied).spec().volumeClaimTemplates().stream()
+            .anyMatch(claim -> !claim.spec().hasStorageClassName())
+        && DefaultClass.among(client.list(StorageClass.TYPE, Selection.ALL), VolumeAnnotations.DEFAULT_CLASS).isEmpty();
   }
 
   /**
@@ -277,15 +282,17 @@ public final class ClusterAddon {
 
   /** Why a container is waiting, or else why a pod is not scheduled. */
   private Optional<String> podProblem() {
-    return client.list(ResourceTypes.PODS, Selection.of(addon.namespace())).items().stream()
+    return client.list(Pod.TYPE, Selection.of(addon.namespace())).stream()
         .flatMap(ClusterAddon::problems).findFirst();
   }
 
-  private static Stream<String> problems(ObjectNode pod) {
-    return Stream.concat(pod.at("/status/containerStatuses").findValues("waiting").stream(),
-            pod.at("/status/conditions").valueStream().filter(each -> each.path("status").asText().equals("False")))
-        .map(problem -> "pod " + Metadata.name(pod) + ": " + problem.path("reason").asText()
-            + (problem.has("message") ? ": " + problem.path("message").asText() : ""));
+  private static Stream<String> problems(Pod pod) {
+    var waiting = pod.status().containerStatuses().stream()
+        .flatMap(each -> Stream.of(each.state().waiting(), each.lastState().waiting())).filter(View::isPresent)
+        .map(each -> each.reason() + (each.hasMessage() ? ": " + each.message() : ""));
+    var unmet = pod.status().conditions().stream().filter(PodCondition::isFalse)
+        .map(each -> each.reason() + (each.hasMessage() ? ": " + each.message() : ""));
+    return Stream.concat(waiting, unmet).map(problem -> "pod " + pod.name() + ": " + problem);
   }
 
   private List<AddonObject> owned(List<AddonObject> objects) {

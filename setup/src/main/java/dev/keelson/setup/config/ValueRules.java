@@ -1,7 +1,7 @@
 package dev.keelson.setup.config;
 
 import dev.keelson.agent.eviction.Threshold;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Labels;

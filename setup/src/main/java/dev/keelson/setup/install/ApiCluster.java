@@ -1,12 +1,10 @@
 package dev.keelson.setup.install;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.node.join.KnownServers;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -19,11 +17,17 @@ import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.client.join.ServerJoinClient;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.operations.join.ReturningServer;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeAddress;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.core.v1.Taint;
 import dev.keelson.setup.status.Installation;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.Target;
@@ -35,7 +39,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,12 +66,12 @@ final class ApiCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public Optional<Node> node(Verified cluster, String name) {
+  public Optional<KnownNode> node(Verified cluster, String name) {
     try (var transport = discovered(cluster).connect()) {
-      return new RestClient(transport).find(ResourceTypes.NODES, ObjectKey.of(name))
-          .map(node -> new Node(node.at("/metadata/uid").asText(), node.path("status").path("addresses").valueStream()
-              .filter(address -> address.path("type").asText().equals("InternalIP"))
-              .map(address -> address.path("address").asText()).toList(), RestoreNotice.isUnclaimed(node)));
+      return new RestClient(transport).find(Node.TYPE, ObjectKey.of(name))
+          .map(node -> new KnownNode(node.uid(), node.status().addresses().stream()
+              .filter(address -> address.type().equals("InternalIP")).map(NodeAddress::address).toList(),
+              RestoreNotice.isUnclaimed(node)));
     } catch (Refusal refused) {
       if (refused.reason() == Reason.FORBIDDEN) {
         return Optional.empty(); // a token that an earlier release has made
@@ -115,9 +118,9 @@ final class ApiCluster implements Cluster, AutoCloseable {
   @Override
   public List<String> servers(Verified cluster) {
     try (var transport = discovered(cluster).connect()) {
-      return new RestClient(transport).get(ResourceTypes.ENDPOINTS, new ObjectKey("default", "kubernetes"))
-          .path("subsets").valueStream().flatMap(subset -> subset.path("addresses").valueStream()
-              .map(address -> Identity.url(address.path("ip").asText(), subset.at("/ports/0/port").asText())))
+      return new RestClient(transport).get(Endpoints.TYPE, new ObjectKey("default", "kubernetes"))
+          .subsets().stream().flatMap(subset -> subset.addresses().stream().map(address -> Identity.url(
+              address.ip(), subset.ports().isEmpty() ? "" : String.valueOf(subset.ports().getFirst().port()))))
           .toList();
     } catch (Refusal | Unreachable _) {
       return List.of(); // a cluster that an earlier release has made, or one that has just started
@@ -140,32 +143,31 @@ final class ApiCluster implements Cluster, AutoCloseable {
 
   @Override
   public Optional<String> nodePending(MachineFiles files, String name, Instant since) {
-    return pending(files, transport -> new RestClient(transport).find(ResourceTypes.NODES, ObjectKey.of(name))
+    return pending(files, transport -> new RestClient(transport).find(Node.TYPE, ObjectKey.of(name))
         .map(node -> unready(node, since)).orElse(Optional.of("the node is not registered yet")));
   }
 
   /** The agent writes the heartbeat's time with this machine's clock, so it can be compared with {@code since}. */
-  static Optional<String> unready(JsonNode node, Instant since) {
-    var ready = node.path("status").path("conditions").valueStream()
-        .filter(condition -> condition.path("type").asText().equals("Ready")).findFirst();
-    if (ready.isEmpty() || Instant.parse(ready.get().path("lastHeartbeatTime").asText(Instant.EPOCH.toString()))
-        .isBefore(since.truncatedTo(ChronoUnit.SECONDS))) {
+  static Optional<String> unready(Node node, Instant since) {
+    var ready = node.status().condition("Ready");
+    if (ready.isEmpty()
+        || ready.get().lastHeartbeatTime().orElse(Instant.EPOCH).isBefore(since.truncatedTo(ChronoUnit.SECONDS))) {
       return Optional.of("the agent has not reported since its start");
     }
     if (ClusterNetwork.awaitsPlugin(node)) {
       return Optional.of(Readiness.NO_POD_NETWORK);
     }
-    if (!ready.get().path("status").asText().equals("True")) {
-      return Optional.of(ready.get().path("message").asText("the node is not Ready"));
+    if (!ready.get().isTrue()) {
+      return Optional.of(ready.get().hasMessage() ? ready.get().message() : "the node is not Ready");
     }
-    return node.path("spec").path("taints").valueStream().map(taint -> taint.path("key").asText())
+    return node.spec().taints().stream().map(Taint::key)
         .filter(UNREADY_TAINTS::contains).findFirst().map(taint -> "the node still has the taint " + taint);
   }
 
   @Override
   public Optional<String> podsPending(MachineFiles files) {
     return pending(files, transport ->
-        new RestClient(transport).find(ResourceTypes.SERVICE_ACCOUNTS, new ObjectKey("default", "default")).isPresent()
+        new RestClient(transport).find(ServiceAccount.TYPE, new ObjectKey("default", "default")).isPresent()
             ? Optional.empty() : Optional.of("the default service account does not exist yet"));
   }
 
@@ -184,9 +186,9 @@ final class ApiCluster implements Cluster, AutoCloseable {
   @Override
   public Optional<Instant> expiry(MachineFiles files, JoinToken token) throws IOException {
     return new RestClient(connect(files))
-        .find(ResourceTypes.SECRETS, new ObjectKey("kube-system", "bootstrap-token-" + token.id()))
-        .map(secret -> secret.path("data").path("expiration").asText("")).filter(encoded -> !encoded.isEmpty())
-        .map(encoded -> Instant.parse(new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8)));
+        .find(Secret.TYPE, new ObjectKey("kube-system", "bootstrap-token-" + token.id()))
+        .map(secret -> new String(secret.data().getOrZero("expiration"), StandardCharsets.UTF_8))
+        .filter(text -> !text.isEmpty()).map(Instant::parse);
   }
 
   @Override

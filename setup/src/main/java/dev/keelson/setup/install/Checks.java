@@ -149,7 +149,7 @@ final class Checks {
     var name = plan.identity().name();
     var uid = plan.files().nodeUid();
     var addresses = cluster.node(plan.cluster().get(), name)
-        .filter(node -> !node.unclaimed() && !uid.equals(Optional.of(node.uid()))).map(Cluster.Node::addresses);
+        .filter(node -> !node.unclaimed() && !uid.equals(Optional.of(node.uid()))).map(Cluster.KnownNode::addresses);
     if (addresses.isPresent() && !addresses.get().contains(plan.identity().address())) {
       throw new UserError("the cluster already has a node named " + name + " (" + String.join(", ", addresses.get())
           + "): choose another name with --node-name=NAME, or if that machine is gone, run \"keelson remove " + name

@@ -23,10 +23,10 @@ interface Cluster {
   Verified verify(JoinTicket ticket) throws InterruptedException;
 
   /** {@code unclaimed}: no agent has reported for it since the cluster was restored. */
-  record Node(String uid, List<String> addresses, boolean unclaimed) {}
+  record KnownNode(String uid, List<String> addresses, boolean unclaimed) {}
 
   /** The node of that name; empty if there is none, or if the token may not see it. */
-  Optional<Node> node(Verified cluster, String name);
+  Optional<KnownNode> node(Verified cluster, String name);
 
   /** Whether the cluster confirms that the member is not, or no longer, one of its own. Needs a server token. */
   boolean lacksMember(Verified cluster, String id);

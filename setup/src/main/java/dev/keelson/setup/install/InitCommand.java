@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.value.OptionalPart;
 import dev.keelson.setup.check.Needs;
 import java.io.IOException;

@@ -115,7 +115,8 @@ final class Planner {
   private boolean hasOwnNode(Cluster.Verified joined, MachineConfig config, MachineFiles files) throws IOException {
     var uid = files.nodeUid();
     return uid.isPresent()
-        && config.agent("node-name").flatMap(name -> cluster.node(joined, name)).map(Cluster.Node::uid).equals(uid);
+        && config.agent("node-name").flatMap(name -> cluster.node(joined, name))
+            .map(Cluster.KnownNode::uid).equals(uid);
   }
 
   private static Program ticketReader(Role role) {

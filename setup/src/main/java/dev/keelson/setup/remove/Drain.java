@@ -1,17 +1,17 @@
 package dev.keelson.setup.remove;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.policy.v1.Eviction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,9 +51,9 @@ final class Drain {
    * @param serverIsSilent whether the member on that machine does not respond
    */
   void run(Duration timeout, boolean force, boolean serverIsSilent) throws InterruptedException {
-    var cordon = JsonNodeFactory.instance.objectNode();
-    cordon.putObject("spec").put("unschedulable", true);
-    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(cordon));
+    var cordon = Node.empty();
+    cordon.editSpec().setUnschedulable(true);
+    client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(cordon));
     progress.accept("Cordoned node " + node);
     var end = clock.instant().plus(timeout);
     for (var pods = movable(); !pods.isEmpty(); pods = movable()) {
@@ -61,7 +61,7 @@ final class Drain {
         progress.accept("Node " + node + " does not respond; not waiting for its pods to stop");
         return;
       }
-      pods.stream().filter(pod -> !Metadata.isDeleting(pod)).forEach(pod -> evict(pod, force));
+      pods.stream().filter(pod -> !pod.isDeleting()).forEach(pod -> evict(pod, force));
       if (!clock.instant().isBefore(end)) {
         if (force) {
           return;
@@ -73,50 +73,49 @@ final class Drain {
   }
 
   /** The pods of DaemonSets and static pods would come back at once; they are deleted with the node. */
-  private List<ObjectNode> movable() {
+  private List<Pod> movable() {
     return podsOn(client, node).stream()
-        .filter(pod -> !pod.at("/metadata/annotations").has("kubernetes.io/config.mirror")
-            && !pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")).toList();
+        .filter(pod -> !pod.metadata().annotations().containsKey("kubernetes.io/config.mirror")
+            && pod.metadata().ownerReferences().stream().noneMatch(owner -> owner.kind().equals("DaemonSet"))).toList();
   }
 
-  static List<ObjectNode> podsOn(ApiClient client, String node) {
-    return client.list(ResourceTypes.PODS, Selection.ofFields("spec.nodeName=" + node)).items();
+  static List<Pod> podsOn(ApiClient client, String node) {
+    return client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node));
   }
 
   /** The age of the lease alone proves nothing, because it is measured with the clocks of two machines. */
   private boolean isDead(boolean serverIsSilent) {
     var now = clock.instant();
-    var renewal = client.find(ResourceTypes.LEASES, new ObjectKey(LEASES, node))
-        .map(lease -> lease.at("/spec/renewTime").asText()).orElse("");
+    var renewal = client.find(Lease.TYPE, new ObjectKey(LEASES, node))
+        .map(lease -> lease.spec().renewTimeText()).orElse("");
     if (!renewal.equals(lastRenewal)) {
       lastRenewal = renewal;
       lastChange = now;
     }
-    boolean unknown = client.find(ResourceTypes.NODES, ObjectKey.of(node)).stream()
-        .flatMap(object -> object.at("/status/conditions").valueStream()).noneMatch(condition ->
-            condition.path("type").asText().equals("Ready") && !condition.path("status").asText().equals("Unknown"));
+    boolean unknown = client.find(Node.TYPE, ObjectKey.of(node)).flatMap(object -> object.status().condition("Ready"))
+        .filter(ready -> !ready.status().equals("Unknown")).isEmpty();
     return unknown || now.isAfter(lastChange.plus(SILENCE_MAX))
         || (serverIsSilent && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(SILENCE_MAX)));
   }
 
-  private void evict(ObjectNode pod, boolean force) {
+  private void evict(Pod pod, boolean force) {
     var key = ObjectKey.of(pod);
-    var eviction = JsonNodeFactory.instance.objectNode().put("apiVersion", "policy/v1").put("kind", "Eviction");
-    eviction.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
+    var eviction = Eviction.TYPE.create();
+    eviction.editMetadata().setName(key.name()).setNamespace(key.namespace());
     // A StatefulSet may have created a pod of this name on another node meanwhile.
-    eviction.putObject("deleteOptions").putObject("preconditions").put("uid", Metadata.uid(pod));
+    eviction.editDeleteOptions().editPreconditions().setUid(pod.uid());
     try {
-      client.post(ResourceTypes.PODS, key, "eviction", eviction);
+      client.post(Pod.TYPE, key, "eviction", eviction);
       refused.remove(key);
       progress.accept("Evicted pod " + key
-          + (pod.at("/metadata/ownerReferences").isEmpty() ? ", which no controller will replace" : ""));
+          + (pod.metadata().ownerReferences().isEmpty() ? ", which no controller will replace" : ""));
     } catch (Refusal refusal) {
       if (refusal.reason() == Reason.NOT_FOUND || refusal.reason() == Reason.CONFLICT) {
         return;
       }
       var reason = refusal.text().replaceFirst("\\.$", "");
       if (force) {
-        client.deleteIfThere(ResourceTypes.PODS, key, Deletion.usual().ifUid(Metadata.uid(pod)));
+        client.deleteIfThere(Pod.TYPE, key, Deletion.usual().ifUid(pod.uid()));
         progress.accept("Deleted pod " + key + " because of --force: " + reason);
       } else if (refused.put(key, reason) == null) {
         progress.accept("Waiting to evict pod " + key + ": " + reason);
@@ -124,7 +123,7 @@ final class Drain {
     }
   }
 
-  private UserError overdue(List<ObjectNode> pods, Duration timeout) {
+  private UserError overdue(List<Pod> pods, Duration timeout) {
     var keys = pods.stream().map(ObjectKey::of).toList();
     var first = keys.stream().filter(refused::containsKey).findFirst().orElse(keys.getFirst());
     return new UserError("after " + timeout.toSeconds() + " s, node " + node + " still has pod " + first + " ("

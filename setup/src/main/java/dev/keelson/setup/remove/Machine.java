@@ -1,24 +1,23 @@
 package dev.keelson.setup.remove;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The Node and the member of one machine. It may have either, or neither. */
-record Machine(Optional<ObjectNode> node, Optional<ClusterMember> member) {
+record Machine(Optional<Node> node, Optional<ClusterMember> member) {
   /** By the name of a node, or the name or id of a member. If the two have different names, the address links them. */
-  static Machine find(String name, List<ObjectNode> nodes, List<ClusterMember> members) {
+  static Machine find(String name, List<Node> nodes, List<ClusterMember> members) {
     var named = members.stream().filter(member -> member.name().equals(name) || member.id().equals(name)).toList();
     if (named.size() > 1) {
       throw new UserError("several members have the name " + name + "; give one of their ids instead: "
           + named.stream().map(each -> each.id() + " (" + each.address() + ")").collect(Collectors.joining(", ")));
     }
     var member = only(named);
-    var node = nodes.stream().filter(each -> Metadata.name(each).equals(name)).findFirst();
+    var node = nodes.stream().filter(each -> each.name().equals(name)).findFirst();
     if (node.isPresent() && member.isEmpty()) {
       return new Machine(node, only(members.stream().filter(each -> isOn(each, node.get(), nodes, members)).toList()));
     }
@@ -26,17 +25,16 @@ record Machine(Optional<ObjectNode> node, Optional<ClusterMember> member) {
         only(nodes.stream().filter(each -> isOn(found, each, nodes, members)).toList()))), member);
   }
 
-  private static boolean isOn(
-      ClusterMember member, ObjectNode node, List<ObjectNode> nodes, List<ClusterMember> members) {
+  private static boolean isOn(ClusterMember member, Node node, List<Node> nodes, List<ClusterMember> members) {
     var address = member.address();
     if (address.startsWith("127.") || address.equals("::1")
-        || node.at("/status/addresses").findValuesAsText("address").stream().noneMatch(address::equals)) {
+        || node.status().addresses().stream().noneMatch(each -> each.address().equals(address))) {
       return false;
     }
     // One that has a namesake belongs to that.
-    return member.name().equals(Metadata.name(node))
-        || (nodes.stream().noneMatch(each -> Metadata.name(each).equals(member.name()))
-            && members.stream().noneMatch(each -> each.name().equals(Metadata.name(node))));
+    return member.name().equals(node.name())
+        || (nodes.stream().noneMatch(each -> each.name().equals(member.name()))
+            && members.stream().noneMatch(each -> each.name().equals(node.name())));
   }
 
   private static <T> Optional<T> only(List<T> candidates) {

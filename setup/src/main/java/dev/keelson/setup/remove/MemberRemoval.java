@@ -1,20 +1,20 @@
 package dev.keelson.setup.remove;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.setup.status.Servers;
 import java.io.IOException;
@@ -57,7 +57,7 @@ record MemberRemoval(Servers servers, ClusterMember member) {
     if (answer.status() != 200) {
       String message;
       try {
-        message = new ObjectMapper().readTree(answer.body()).path("message").asText();
+        message = Status.of(new ObjectMapper().readTree(answer.body())).message();
       } catch (IOException noStatus) {
         message = "status " + answer.status();
       }
@@ -78,21 +78,16 @@ record MemberRemoval(Servers servers, ClusterMember member) {
     var client = servers.client(view.url());
     try {
       delete(view, MemberRoutes.ADDRESSES + address);
-      change(client, ResourceTypes.ENDPOINTS, endpoints -> endpoints.path("subsets").forEach(subset ->
-          drop(subset.path("addresses"), "/ip")));
-      change(client, ResourceTypes.ENDPOINT_SLICES, slice -> drop(slice.path("endpoints"), "/addresses/0"));
+      change(client, Endpoints.TYPE, endpoints -> endpoints.subsets().forEach(subset ->
+          subset.addresses().removeIf(each -> each.ip().equals(address))));
+      change(client, EndpointSlice.TYPE, slice ->
+          slice.endpoints().removeIf(each -> each.addresses().indexOf(address) == 0));
     } catch (Refusal | Unreachable later) {
       // A server has written them at the same time, or an election is under way.
     }
   }
 
-  private void drop(JsonNode list, String pointer) {
-    if (list instanceof ArrayNode entries) {
-      entries.removeIf(entry -> entry.at(pointer).asText().equals(member.address()));
-    }
-  }
-
-  private static void change(ApiClient client, ResourceType type, Consumer<ObjectNode> edit) {
+  private static <T extends ApiObject> void change(ApiClient client, ObjectType<T> type, Consumer<T> edit) {
     client.find(type, SERVICE).ifPresent(object -> {
       edit.accept(object);
       client.update(type, object);

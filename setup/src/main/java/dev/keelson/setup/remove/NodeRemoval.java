@@ -1,28 +1,33 @@
 package dev.keelson.setup.remove;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Deletes a Node and the objects that belong to it. */
 final class NodeRemoval {
   private NodeRemoval() {}
 
-  static void delete(ApiClient client, ObjectNode node, Consumer<String> progress) {
-    var name = Metadata.name(node);
-    client.deleteIfThere(ResourceTypes.NODES, ObjectKey.of(name), Deletion.usual().ifUid(Metadata.uid(node)));
+  static void delete(ApiClient client, Node node, Consumer<String> progress) {
+    var name = node.name();
+    client.deleteIfThere(Node.TYPE, ObjectKey.of(name), Deletion.usual().ifUid(node.uid()));
     deleteRemains(client, name);
     progress.accept("Deleted node " + name);
     // Only their owners know whether the data is still needed, or will be copied off the disk.
-    for (var volume : client.list(ResourceTypes.PERSISTENT_VOLUMES, Selection.ALL).items()) {
-      var allowed = volume.at("/spec/nodeAffinity").findValues("values");
-      if (allowed.size() == 1 && allowed.getFirst().size() == 1 && allowed.getFirst().path(0).asText().equals(name)) {
-        progress.accept("Kept volume " + ObjectKey.of(volume).name() + ", whose data is on " + name
+    for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
+      var allowed = volume.spec().nodeAffinity().required().nodeSelectorTerms().stream()
+          .flatMap(term -> Stream.concat(term.matchExpressions().stream(), term.matchFields().stream()))
+          .flatMap(requirement -> requirement.values().stream()).toList();
+      if (allowed.equals(List.of(name))) {
+        progress.accept("Kept volume " + volume.name() + ", whose data is on " + name
             + "; pods that use it stay Pending until you delete its claim");
       }
     }
@@ -31,9 +36,8 @@ final class NodeRemoval {
   /** Controllers would delete these too, but only after a minute, and replacements of pods would wait for that. */
   static void deleteRemains(ApiClient client, String name) {
     for (var pod : Drain.podsOn(client, name)) {
-      client.deleteIfThere(
-          ResourceTypes.PODS, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(Metadata.uid(pod)));
+      client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(pod.uid()));
     }
-    client.deleteIfThere(ResourceTypes.LEASES, new ObjectKey(Drain.LEASES, name), Deletion.usual());
+    client.deleteIfThere(Lease.TYPE, new ObjectKey(Drain.LEASES, name), Deletion.usual());
   }
 }

@@ -1,15 +1,13 @@
 package dev.keelson.setup.remove;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.RemovedNodes;
 import dev.keelson.base.Spelling;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
 import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.setup.status.Servers;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -38,7 +36,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     }
     machine.checkQuorum(view.members());
     if (machine.node().isPresent()) {
-      new Drain(client, Metadata.name(machine.node().get()), clock, progress)
+      new Drain(client, machine.node().get().name(), clock, progress)
           .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
     }
     delete(client, machine, name);
@@ -59,7 +57,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     servers.learn(view);
     var client = servers.client(view.url());
     var machine = new Machine(
-        nodes(client).stream().filter(node -> Metadata.uid(node).equals(nodeUid)).findFirst(), member);
+        nodes(client).stream().filter(node -> node.uid().equals(nodeUid)).findFirst(), member);
     machine.checkQuorum(view.members());
     delete(client, machine, member.get().name());
   }
@@ -68,7 +66,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     var removed = new RemovedNodes(client);
     machine.member().ifPresent(member -> removed.add(member.id(), name, clock.instant()));
     machine.node().ifPresent(node -> {
-      removed.add(Metadata.uid(node), Metadata.name(node), clock.instant());
+      removed.add(node.uid(), node.name(), clock.instant());
       NodeRemoval.delete(client, node, progress);
     });
     if (machine.member().isPresent()) {
@@ -94,13 +92,12 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     return view;
   }
 
-  private static List<ObjectNode> nodes(ApiClient client) {
-    return client.list(ResourceTypes.NODES, Selection.ALL, node -> node.withObjectProperty("status").remove("images"))
-        .items();
+  private static List<Node> nodes(ApiClient client) {
+    return client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages());
   }
 
-  private static UserError unknown(String name, List<ObjectNode> nodes, List<ClusterMember> members) {
-    var names = Stream.concat(nodes.stream().map(Metadata::name), members.stream().map(ClusterMember::name)).toList();
+  private static UserError unknown(String name, List<Node> nodes, List<ClusterMember> members) {
+    var names = Stream.concat(nodes.stream().map(Node::name), members.stream().map(ClusterMember::name)).toList();
     return new UserError("the cluster has no node or member \"" + name + "\""
         + Spelling.nearest(name, names).map(meant -> " (did you mean " + meant + "?)").orElse("")
         + "; \"keelson status\" lists them");

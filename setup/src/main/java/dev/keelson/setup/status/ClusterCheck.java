@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.operations.status.Topic;
 import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ final class ClusterCheck {
       MemberFindings.add(report, view);
       var client = servers.client(view.url());
       try {
-        report.nodes(servers.start(view.url(), () -> client.read(NODES)).join().path("items"));
+        var list = servers.start(view.url(), () -> client.read(NODES)).join();
+        report.nodes(list.path("items").valueStream().map(Node::of).toList());
       } catch (CompletionException failed) {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
       }

@@ -1,12 +1,11 @@
 package dev.keelson.setup.status;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.operations.status.Health;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -26,12 +25,12 @@ final class NodeCheck {
 
   static void run(Report report, Installation installation, Duration timeout) throws IOException {
     var name = agent(report, installation);
-    var queries = new LinkedHashMap<String, CompletableFuture<Optional<ObjectNode>>>();
-    var answers = new ArrayList<Optional<ObjectNode>>();
+    var queries = new LinkedHashMap<String, CompletableFuture<Optional<Node>>>();
+    var answers = new ArrayList<Optional<Node>>();
     try (var servers = Servers.of(installation.membership().kubeconfigs(), installation.knownServers(), timeout)) {
       for (var url : servers.urls()) {
         var client = servers.client(url);
-        queries.put(url, servers.start(url, () -> client.find(ResourceTypes.NODES, ObjectKey.of(name))));
+        queries.put(url, servers.start(url, () -> client.find(Node.TYPE, ObjectKey.of(name))));
       }
       queries.forEach((url, query) -> {
         var row = report.list("servers").addObject().put("url", url);

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.http.client.UrlClient;
 import dev.keelson.setup.config.MachineConfig;
 import java.io.IOException;
@@ -55,19 +56,14 @@ final class ClusterParts {
   /** The metrics of the first few nodes, beginning with those that are not Ready. */
   List<Part> ofAgents() {
     try {
-      return list("nodes").path("items").valueStream().sorted(Comparator.comparing(ClusterParts::isReady))
-          .limit(AGENTS_MAX).map(node -> node.at("/metadata/name").asText())
+      return list("nodes").path("items").valueStream().map(Node::of)
+          .sorted(Comparator.comparing(node -> node.status().isTrue("Ready"))).limit(AGENTS_MAX).map(Node::name)
           .map(name -> new Part("metrics/agent-" + name + ".txt",
               () -> page(best, "/api/v1/nodes/" + name + "/proxy/metrics")))
           .toList();
     } catch (Refusal | Unreachable failed) {
       return List.of(Part.missing("metrics/agent-*.txt", "cannot list the nodes: " + failed.getMessage()));
     }
-  }
-
-  private static boolean isReady(JsonNode node) {
-    return node.at("/status/conditions").valueStream()
-        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
   }
 
   /** The metrics of this machine's member, which are also served while the API server waits for a quorum. */

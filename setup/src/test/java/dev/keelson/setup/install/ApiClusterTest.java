@@ -3,6 +3,7 @@ package dev.keelson.setup.install;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,7 +23,8 @@ final class ApiClusterTest {
         {"spec": {"taints": [{"key": "%s"}]}, "status": {"conditions": [{"type": "DiskPressure", "status": "False"},
           {"type": "Ready", "status": "%s", "message": "no network", "lastHeartbeatTime": "2027-01-01T%sZ"}]}}
         """.formatted(taint, status, heartbeat));
-    assertEquals(Optional.ofNullable(pending), ApiCluster.unready(node, Instant.parse("2027-01-01T00:00:10.5Z")));
+    assertEquals(Optional.ofNullable(pending),
+        ApiCluster.unready(Node.of(node), Instant.parse("2027-01-01T00:00:10.5Z")));
   }
 
   @ParameterizedTest
@@ -35,6 +37,7 @@ final class ApiClusterTest {
         {"metadata": {"annotations": {"keelson.dev/pod-network": "%s"}},
          "status": {"conditions": [{"type": "Ready", "status": "False", "message": "%s"}]}}
         """.formatted(mode, message));
-    assertEquals(Optional.of(isDone ? Readiness.NO_POD_NETWORK : message), ApiCluster.unready(node, Instant.EPOCH));
+    assertEquals(Optional.of(isDone ? Readiness.NO_POD_NETWORK : message),
+        ApiCluster.unready(Node.of(node), Instant.EPOCH));
   }
 }

@@ -242,9 +242,9 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
-  public Optional<Node> node(Verified verified, String name) {
+  public Optional<KnownNode> node(Verified verified, String name) {
     return Optional.ofNullable(cluster.nodes.get(name))
-        .map(addresses -> new Node(cluster.uid(name), addresses, cluster.unclaimed.contains(name)));
+        .map(addresses -> new KnownNode(cluster.uid(name), addresses, cluster.unclaimed.contains(name)));
   }
 
   @Override

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,11 @@ final class MachineTest {
     return new ClusterMember(entry);
   }
 
-  private static ObjectNode node(String name, int host) {
+  private static Node node(String name, int host) {
     var node = JSON.createObjectNode();
     node.putObject("metadata").put("name", name);
     node.withArray("/status/addresses").addObject().put("address", "10.0.0." + host);
-    return node;
+    return Node.of(node);
   }
 
   private static String refusal(String name, ClusterMember... members) {

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.operations.status.MemberFindings;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.operations.status.VersionFindings;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,12 +44,12 @@ final class ReportTest {
     return ReportText.of(report.document());
   }
 
-  private static ObjectNode node(String name, String ready) {
+  private static Node node(String name, String ready) {
     var node = JSON.createObjectNode();
     node.putObject("metadata").put("name", name);
     node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.32.0");
     node.withArray("/status/conditions").addObject().put("type", "Ready").put("status", ready);
-    return node;
+    return Node.of(node);
   }
 
   @Test
@@ -125,10 +126,10 @@ final class ReportTest {
     assertEquals("Versions:      all 1.0; data format 3", versionsLine());
   }
 
-  private static ObjectNode agent(String kubelet, String runtime) {
-    var node = node("n", "True");
+  private static Node agent(String kubelet, String runtime) {
+    var node = node("n", "True").tree();
     node.withObject("/status/nodeInfo").put("kubeletVersion", kubelet).put("containerRuntimeVersion", runtime);
-    return node;
+    return Node.of(node);
   }
 
   private String versionsLine() {

@@ -2,17 +2,17 @@ package dev.keelson.agent.csi.mount;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.SecretReference;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriverSpec;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,15 +20,15 @@ import java.util.Optional;
 /** Reads the objects of the API that a mount needs. Throws what {@link ApiClient} throws. */
 record Cluster(ApiClient client, ReferencedObjects objects, String node) {
   DriverSettings settings(String driver) throws InterruptedException {
-    return new DriverSettings(driver, objects.object(ResourceTypes.CSI_DRIVERS, ObjectKey.of(driver))
-        .map(found -> found.path("spec")).orElse(MissingNode.getInstance()));
+    return new DriverSettings(driver, objects.object(CSIDriver.TYPE, ObjectKey.of(driver))
+        .map(CSIDriver::spec).orElse(CSIDriverSpec.ABSENT));
   }
 
   /** The volume's VolumeAttachment, unless that is being deleted; never a cached one. */
-  Optional<ObjectNode> attachment(VolumeId volume) {
+  Optional<VolumeAttachment> attachment(VolumeId volume) {
     try {
-      return Optional.of(client.get(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of(volume.attachmentName(node))))
-          .filter(found -> !Metadata.isDeleting(found));
+      return Optional.of(client.get(VolumeAttachment.TYPE, ObjectKey.of(volume.attachmentName(node))))
+          .filter(found -> !found.isDeleting());
     } catch (Refusal refused) {
       // A node may read only its own attachments, so one that does not exist yet is forbidden.
       if (refused.reason() == Reason.NOT_FOUND || refused.reason() == Reason.FORBIDDEN) {
@@ -40,26 +40,18 @@ record Cluster(ApiClient client, ReferencedObjects objects, String node) {
 
   /** The controller removes a volume from this list before it detaches it, and only while the volume is not in use. */
   boolean isListedAsAttached(VolumeId volume) {
-    return client.get(ResourceTypes.NODES, ObjectKey.of(node)).at("/status/volumesAttached").findValuesAsText("name")
-        .contains(volume.uniqueName());
+    return client.get(Node.TYPE, ObjectKey.of(node)).status().volumesAttached().find(volume.uniqueName()).isPresent();
   }
 
-  /** The content of the Secret that a field of the volume's source names; empty if the field is not set. */
-  Map<String, String> secret(PodVolume volume, String field) throws CsiFailure, InterruptedException {
-    var reference = volume.volume().source().path(field);
+  /** The content of the Secret, or none if the reference is not set; {@code field} is for the error. */
+  Map<String, String> secret(SecretReference reference, String field) throws CsiFailure, InterruptedException {
     var content = new HashMap<String, String>();
-    if (!reference.path("name").asText("").isEmpty()) {
-      var key = new ObjectKey(reference.path("namespace").asText(""), reference.path("name").asText());
+    if (!reference.name().isEmpty()) {
+      var key = new ObjectKey(reference.namespace(), reference.name());
       objects.secret(key.namespace(), key.name())
           .orElseThrow(() -> new CsiFailure("fetching " + field + " " + key + " failed: secret not found"))
           .forEach((name, value) -> content.put(name, new String(value, UTF_8)));
     }
     return content;
-  }
-
-  static Map<String, String> strings(JsonNode object) {
-    var strings = new HashMap<String, String>();
-    object.properties().forEach(field -> strings.put(field.getKey(), field.getValue().asText()));
-    return strings;
   }
 }

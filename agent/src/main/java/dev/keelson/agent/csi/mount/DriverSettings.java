@@ -1,56 +1,40 @@
 package dev.keelson.agent.csi.mount;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.csi.CsiFailure;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriverSpec;
 import java.util.List;
 
 /**
  * The spec of a CSIDriver.
  *
- * @param spec a missing node if there is no such object; then the defaults apply
+ * @param spec absent if there is no such object; then the defaults apply
  */
-record DriverSettings(String driver, JsonNode spec) {
+record DriverSettings(String driver, CSIDriverSpec spec) {
   void requireSupport(PodVolume volume) throws CsiFailure {
     var wanted = volume.ephemeral() ? "Ephemeral" : "Persistent";
-    var listed = spec.path("volumeLifecycleModes").valueStream().map(JsonNode::asText).toList();
+    var listed = spec.volumeLifecycleModes();
     var modes = listed.isEmpty() ? List.of("Persistent") : listed;
     if (!modes.contains(wanted)) {
       throw new CsiFailure("volume mode \"" + wanted + "\" not supported by driver " + driver
-          + (spec.isMissingNode() ? " (no CSIDriver object)" : " (only supports [\"" + modes.getFirst() + "\"])"));
+          + (spec.isPresent() ? " (only supports [\"" + modes.getFirst() + "\"])" : " (no CSIDriver object)"));
     }
   }
 
   boolean attaches(PodVolume volume) {
-    return !volume.ephemeral() && spec.path("attachRequired").asBoolean(true);
+    return !volume.ephemeral() && spec.attachRequired().orElse(true);
   }
 
   boolean updatesLimit() {
-    return spec.path("nodeAllocatableUpdatePeriodSeconds").asLong() > 0;
-  }
-
-  boolean wantsPodInfo() {
-    return spec.path("podInfoOnMount").asBoolean();
-  }
-
-  boolean requiresRepublish() {
-    return spec.path("requiresRepublish").asBoolean();
-  }
-
-  List<JsonNode> tokenRequests() {
-    return spec.path("tokenRequests").valueStream().toList();
-  }
-
-  boolean wantsTokensInSecrets() {
-    return spec.path("serviceAccountTokenInSecrets").asBoolean();
+    return spec.nodeAllocatableUpdatePeriodSeconds().orElse(0) > 0;
   }
 
   /** Whether the node may change the group of the volume's files. */
   boolean allowsFsGroup(PodVolume volume) {
-    return !volume.readOnly() && !volume.block() && switch (spec.path("fsGroupPolicy").asText("")) {
+    return !volume.readOnly() && !volume.block() && switch (spec.fsGroupPolicy().orElse("")) {
       case "None" -> false;
       case "File" -> true;
       default -> !volume.fsType().isEmpty()
-          && volume.accessModes().stream().anyMatch(mode -> mode.startsWith("ReadWriteOnce"));
+          && volume.accessModes().texts().stream().anyMatch(mode -> mode.startsWith("ReadWriteOnce"));
     };
   }
 }

@@ -1,28 +1,28 @@
 package dev.keelson.agent.csi.mount;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.agent.csi.proto.NodeGrpc;
 import dev.keelson.agent.csi.proto.NodeServiceCapability.RPC;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimCondition;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimStatus;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.Times;
-import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import io.grpc.Status.Code;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The node's part in the expansion of one published volume, after the driver's resizer has done its own. */
 final class Expansion {
+  private static final String STORAGE = "storage";
   private static final String PENDING = "NodeResizePending";
   private static final String IN_PROGRESS = "NodeResizeInProgress";
   private static final String ERROR = "NodeResizeError";
@@ -48,32 +48,27 @@ final class Expansion {
       return false;
     }
     if (starting || settled.isEmpty()) {
-      settled = Optional.of(capacity(volume.claim().get().path("status")));
+      settled = Optional.of(volume.claim().get().status().capacity().getOrZero(STORAGE));
     }
-    return capacity(volume.volume().spec()).compareTo(settled.orElseThrow()) > 0;
-  }
-
-  private static Quantity capacity(JsonNode holder) {
-    return Quantity.parse(holder.path("capacity").path("storage").asText("0"));
+    return volume.volume().volumeSpec().capacity().getOrZero(STORAGE).compareTo(settled.orElseThrow()) > 0;
   }
 
   void run(Requests requests) throws CsiFailure, IOException, InterruptedException {
     var volume = requests.volume();
-    var size = capacity(volume.volume().spec());
-    var claim = services.cluster().client()
-        .get(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ObjectKey.of(volume.claim().orElseThrow()));
-    var status = claim.path("status");
-    boolean finished = capacity(status).compareTo(size) >= 0;
+    var size = volume.volume().volumeSpec().capacity().getOrZero(STORAGE);
+    var claim = services.cluster().client().get(PersistentVolumeClaim.TYPE, ObjectKey.of(volume.claim().orElseThrow()));
+    var status = claim.status();
+    boolean finished = status.capacity().getOrZero(STORAGE).compareTo(size) >= 0;
     // Each node that has mounted a shared volume expands it, also after the first has updated the claim.
-    boolean shared = volume.accessModes().contains("ReadWriteMany")
-        && VolumeAnnotations.get(claim, NOT_REQUIRED).isEmpty();
+    boolean shared = volume.accessModes().contains(PersistentVolumeAccessMode.READ_WRITE_MANY)
+        && claim.annotation(NOT_REQUIRED).isEmpty();
     if ((finished && !shared) || !requests.driver().has(RPC.Type.EXPAND_VOLUME)) {
       settled = Optional.of(size);
       return;
     }
-    var state = status.at("/allocatedResourceStatuses/storage").asText("");
+    var state = status.allocatedResourceStatuses().getOrZero(STORAGE);
     // Older resizers write neither of the two fields.
-    boolean tracked = !state.isEmpty() || status.path("allocatedResources").has("storage");
+    boolean tracked = !state.isEmpty() || status.allocatedResources().containsKey(STORAGE);
     if (!finished && tracked && !state.equals(PENDING) && !state.equals(IN_PROGRESS)) {
       return;
     }
@@ -86,9 +81,10 @@ final class Expansion {
     }
     if (expand(requests, size, finished ? Optional.empty() : Optional.of(claim))) {
       if (!finished) {
-        var changes = state(null);
-        changes.putObject("capacity").put("storage", size.text());
-        update(claim, changes.set("conditions", conditionsWithout(claim, CONDITIONS)));
+        var changes = PersistentVolumeClaimStatus.empty();
+        changes.editAllocatedResourceStatuses().putNull(STORAGE);
+        changes.editCapacity().put(STORAGE, size);
+        update(claim, changes.setConditions(conditionsWithout(claim, CONDITIONS)));
       }
       announce(volume, claim, EventType.NORMAL, "FileSystemResizeSuccessful", "succeeded", services.cluster().node());
     }
@@ -96,7 +92,7 @@ final class Expansion {
   }
 
   /** Returns false if the driver cannot expand a volume that is in use, which must not keep a pod from starting. */
-  private boolean expand(Requests requests, Quantity size, Optional<ObjectNode> claim)
+  private boolean expand(Requests requests, Quantity size, Optional<PersistentVolumeClaim> claim)
       throws CsiFailure, IOException, InterruptedException {
     var request = requests.expand(size.value());
     try {
@@ -113,39 +109,36 @@ final class Expansion {
     }
   }
 
-  private void recordFailure(ObjectNode claim, CsiFailure failed) {
+  private void recordFailure(PersistentVolumeClaim claim, CsiFailure failed) {
     var changes = failed.code().filter(INFEASIBLE::contains).isPresent() ? state("NodeResizeInfeasible")
-        : JsonNodeFactory.instance.objectNode();
-    var since = claim.at("/status/conditions").valueStream().filter(each -> each.path("type").asText().equals(ERROR))
-        .map(each -> each.path("lastTransitionTime").asText()).findFirst()
+        : PersistentVolumeClaimStatus.empty();
+    var since = claim.status().condition(ERROR).map(PersistentVolumeClaimCondition::lastTransitionTimeText)
         .orElse(Times.seconds(services.clock().instant()));
-    var conditions = conditionsWithout(claim, Set.of(ERROR));
-    conditions.addObject().put("type", ERROR).put("status", "True").put("lastTransitionTime", since)
-        .put("message", "failed to expand pvc with " + failed.text());
-    update(claim, changes.set("conditions", conditions));
+    var conditions = new ArrayList<>(conditionsWithout(claim, Set.of(ERROR)));
+    conditions.add(changes.newCondition().setType(ERROR).setStatus("True").setLastTransitionTimeText(since)
+        .setMessage("failed to expand pvc with " + failed.text()));
+    update(claim, changes.setConditions(conditions));
   }
 
-  private static ObjectNode state(@Nullable String state) {
-    var changes = JsonNodeFactory.instance.objectNode();
-    changes.putObject("allocatedResourceStatuses").put("storage", state);
-    return changes;
+  private static PersistentVolumeClaimStatus state(String state) {
+    return PersistentVolumeClaimStatus.empty().setAllocatedResourceStatuses(Map.of(STORAGE, state));
   }
 
-  private static ArrayNode conditionsWithout(ObjectNode claim, Set<String> types) {
-    return JsonNodeFactory.instance.arrayNode().addAll(claim.at("/status/conditions").valueStream()
-        .filter(condition -> !types.contains(condition.path("type").asText())).toList());
+  private static List<PersistentVolumeClaimCondition> conditionsWithout(
+      PersistentVolumeClaim claim, Set<String> types) {
+    return claim.status().conditions().stream().filter(condition -> !types.contains(condition.type())).toList();
   }
 
   /** Fails if the claim has changed, for example because the resizer has begun the next expansion. */
-  private ObjectNode update(ObjectNode claim, ObjectNode status) {
-    var body = JsonNodeFactory.instance.objectNode();
-    body.putObject("metadata").put("resourceVersion", Metadata.resourceVersion(claim));
+  private PersistentVolumeClaim update(PersistentVolumeClaim claim, PersistentVolumeClaimStatus status) {
+    var body = PersistentVolumeClaim.empty();
+    body.editMetadata().setResourceVersion(claim.metadata().resourceVersion());
     return services.cluster().client().patch(
-        ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ObjectKey.of(claim), Patch.merge(body.set("status", status)).status());
+        PersistentVolumeClaim.TYPE, ObjectKey.of(claim), Patch.merge(body.setStatus(status)).status());
   }
 
   private void announce(
-      PodVolume volume, ObjectNode claim, EventType type, String reason, String result, String detail) {
+      PodVolume volume, PersistentVolumeClaim claim, EventType type, String reason, String result, String detail) {
     var text = "MountVolume.NodeExpandVolume " + result + " for volume \"" + volume.volume().name() + "\" " + detail;
     services.host().record(volume.pod(), type, reason, text);
     services.host().record(claim, type, reason, text);

@@ -1,14 +1,13 @@
 package dev.keelson.agent.csi.mount;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.agent.csi.proto.NodeGrpc;
 import dev.keelson.agent.csi.proto.NodeServiceCapability.RPC;
 import dev.keelson.agent.csi.proto.NodeUnpublishVolumeRequest;
 import dev.keelson.agent.csi.proto.NodeUnstageVolumeRequest;
 import dev.keelson.agent.volume.files.Ownership;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.util.HashMap;
@@ -91,13 +90,13 @@ final class Mounter {
     step = Step.SET_UP;
     migrated = volume.migrated();
     var settings = services.cluster().settings(id.driver());
-    boolean publishes =
-        starting || !confirmedPublications.contains(volume.publication()) || settings.requiresRepublish();
+    boolean publishes = starting || !confirmedPublications.contains(volume.publication())
+        || settings.spec().requiresRepublish().orElse(false);
     boolean expands = expansion.isDue(volume, starting);
     if (!publishes && !expands) {
       return Result.UNCHANGED;
     }
-    var attachment = publishes ? admit(volume, settings) : Optional.<JsonNode>of(MissingNode.getInstance());
+    var attachment = publishes ? admit(volume, settings) : Optional.of(VolumeAttachment.ABSENT);
     if (attachment.isEmpty()) {
       return Result.NOT_ATTACHED;
     }
@@ -119,10 +118,11 @@ final class Mounter {
     return Result.MOUNTED;
   }
 
-  /** Returns the VolumeAttachment, a missing node if none is needed, or empty if the volume has to wait for it. */
-  private Optional<JsonNode> admit(PodVolume volume, DriverSettings settings) throws CsiFailure {
+  /** Returns the VolumeAttachment, an absent one if none is needed, or empty if the volume has to wait for it. */
+  private Optional<VolumeAttachment> admit(PodVolume volume, DriverSettings settings) throws CsiFailure {
     var publication = volume.publication();
-    if (volume.accessModes().contains("ReadWriteOncePod") && !possiblePublications.contains(publication)
+    if (volume.accessModes().contains(PersistentVolumeAccessMode.READ_WRITE_ONCE_POD)
+        && !possiblePublications.contains(publication)
         && possiblePublications.stream().anyMatch(other -> !other.podUid().equals(publication.podUid()))) {
       throw new CsiFailure("volume uses the ReadWriteOncePod access mode and is already in use by another pod");
     }
@@ -130,18 +130,18 @@ final class Mounter {
     services.drivers().require(id.driver());
     settings.requireSupport(volume);
     if (!settings.attaches(volume)) {
-      return Optional.of(MissingNode.getInstance());
+      return Optional.of(VolumeAttachment.ABSENT);
     }
     step = Step.ATTACH;
     // In this order, the volume cannot be detached between the check and the mount.
     services.drivers().inUse().add(id.uniqueName());
-    var attachment = services.cluster().attachment(id).map(JsonNode.class::cast);
-    var status = attachment.orElse(MissingNode.getInstance()).path("status");
-    if (status.path("attached").asBoolean()) {
+    var attachment = services.cluster().attachment(id);
+    var status = attachment.orElse(VolumeAttachment.ABSENT).status();
+    if (status.attached()) {
       return attachment.filter(_ -> services.cluster().isListedAsAttached(id));
     }
-    var error = status.at("/attachError/message").asText("");
-    if (status.at("/attachError/errorCode").asInt() == Code.RESOURCE_EXHAUSTED.value() && settings.updatesLimit()) {
+    var error = status.attachError().message();
+    if (status.attachError().errorCode().orElse(0) == Code.RESOURCE_EXHAUSTED.value() && settings.updatesLimit()) {
       services.drivers().updateLimit(id.driver()); // first, so that the pod's successor is scheduled elsewhere
       step = Step.LIMIT;
       throw new CsiFailure(error);
@@ -152,14 +152,11 @@ final class Mounter {
     return Optional.empty();
   }
 
-  private static Map<String, String> publishContext(JsonNode attachment) {
-    return Cluster.strings(attachment.at("/status/attachmentMetadata"));
-  }
-
-  private void stage(Requests requests, JsonNode attachment) throws CsiFailure, IOException, InterruptedException {
+  private void stage(Requests requests, VolumeAttachment attachment)
+      throws CsiFailure, IOException, InterruptedException {
     var volume = requests.volume();
     var staging = volume.publication().staging();
-    if (volume.ephemeral() || Metadata.uid(attachment).equals(confirmedStagings.get(staging))) {
+    if (volume.ephemeral() || attachment.uid().equals(confirmedStagings.get(staging))) {
       return;
     }
     step = Step.STAGE;
@@ -167,8 +164,8 @@ final class Mounter {
     if (!requests.isStaged() && !staging.block()) {
       return;
     }
-    var request = requests.stage(publishContext(attachment));
-    services.records().write(staging, volume.publication().name(), !attachment.isMissingNode());
+    var request = requests.stage(attachment.status().attachmentMetadata());
+    services.records().write(staging, volume.publication().name(), attachment.isPresent());
     boolean first = possibleStagings.add(staging);
     try {
       if (requests.isStaged()) {
@@ -180,14 +177,15 @@ final class Mounter {
       }
       throw failed;
     }
-    confirmedStagings.put(staging, Metadata.uid(attachment));
+    confirmedStagings.put(staging, attachment.uid());
   }
 
-  private void publish(Requests requests, JsonNode attachment) throws CsiFailure, IOException, InterruptedException {
+  private void publish(Requests requests, VolumeAttachment attachment)
+      throws CsiFailure, IOException, InterruptedException {
     step = Step.SET_UP;
     var publication = requests.volume().publication();
-    var request = requests.publish(publishContext(attachment));
-    services.records().write(publication, requests.volume().ephemeral(), !attachment.isMissingNode());
+    var request = requests.publish(attachment.status().attachmentMetadata());
+    services.records().write(publication, requests.volume().ephemeral(), attachment.isPresent());
     boolean first = possiblePublications.add(publication);
     try {
       var _ = requests.driver().call(NodeGrpc.getNodePublishVolumeMethod(), request);

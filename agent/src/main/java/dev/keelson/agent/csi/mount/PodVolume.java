@@ -1,9 +1,13 @@
 package dev.keelson.agent.csi.mount;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.CSIPersistentVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.view.ListView;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import java.util.List;
 import java.util.Optional;
@@ -14,52 +18,50 @@ import java.util.Optional;
  * @param name in the pod's spec
  * @param ephemeral whether it is a pod's own {@code csi} volume, which is neither attached nor staged
  */
-public record PodVolume(
-    ObjectNode pod, String name, CsiVolume volume, Optional<ObjectNode> claim, boolean ephemeral, boolean readOnly) {
+public record PodVolume(Pod pod, String name, CsiVolume volume, Optional<PersistentVolumeClaim> claim,
+    boolean ephemeral, boolean readOnly) {
   /** For a PersistentVolume; {@code readOnly} is what the pod asks for. */
-  public static PodVolume claimed(ObjectNode pod, String name, CsiVolume volume, ObjectNode claim, boolean readOnly) {
-    return new PodVolume(
-        pod, name, volume, Optional.of(claim), false, readOnly || volume.source().path("readOnly").asBoolean());
+  public static PodVolume claimed(Pod pod, String name, CsiVolume volume, PersistentVolumeClaim claim,
+      boolean readOnly) {
+    return new PodVolume(pod, name, volume, Optional.of(claim), false, readOnly || volume.csi().readOnly());
   }
 
   /** For an item of the pod's {@code volumes} that has {@code csi} or a type that is translated to CSI. */
-  public static PodVolume inline(ObjectNode pod, JsonNode item) {
-    var name = item.path("name").asText();
-    var translated = CsiVolume.inline(item, Metadata.namespace(pod));
+  public static PodVolume inline(Pod pod, Volume item) {
+    var name = item.name();
+    var translated = CsiVolume.inline(item, pod.namespace());
     var volume = translated.orElseGet(() -> new CsiVolume(name, spec(pod, name, item), CsiVolume.Origin.NATIVE));
-    return new PodVolume(
-        pod, name, volume, Optional.empty(), translated.isEmpty(), volume.source().path("readOnly").asBoolean());
+    return new PodVolume(pod, name, volume, Optional.empty(), translated.isEmpty(), volume.csi().readOnly());
   }
 
-  private static JsonNode spec(ObjectNode pod, String name, JsonNode item) {
-    ObjectNode source = item.path("csi").deepCopy();
-    source.put("volumeHandle", VolumeId.ephemeral(source.path("driver").asText(), Metadata.uid(pod), name).handle());
-    if (source.path("nodePublishSecretRef") instanceof ObjectNode secret) {
-      secret.put("namespace", Metadata.namespace(pod));
+  private static PersistentVolumeSpec spec(Pod pod, String name, Volume item) {
+    var source = CSIPersistentVolumeSource.of(item.csi().copy().json()); // has all fields of the inline source
+    source.setVolumeHandle(VolumeId.ephemeral(source.driver(), pod.uid(), name).handle());
+    if (source.hasNodePublishSecretRef()) {
+      source.editNodePublishSecretRef().setNamespace(pod.namespace());
     }
-    var spec = JsonNodeFactory.instance.objectNode();
-    spec.putArray("accessModes").add("ReadWriteOnce");
-    return spec.set("csi", source);
+    return PersistentVolumeSpec.empty().setAccessModes(List.of(PersistentVolumeAccessMode.READ_WRITE_ONCE))
+        .setCsi(source);
   }
 
   Publication publication() {
-    return new Publication(Metadata.uid(pod), claim.isPresent() ? volume.name() : name,
+    return new Publication(pod.uid(), claim.isPresent() ? volume.name() : name,
         new VolumeId(volume.driver(), volume.handle()), block());
   }
 
   boolean block() {
-    return volume.spec().path("volumeMode").asText("").equals("Block");
+    return volume.volumeSpec().volumeMode() == PersistentVolumeMode.BLOCK;
   }
 
   boolean migrated() {
     return volume.origin() != CsiVolume.Origin.NATIVE;
   }
 
-  List<String> accessModes() {
-    return volume.spec().path("accessModes").valueStream().map(JsonNode::asText).toList();
+  ListView<PersistentVolumeAccessMode> accessModes() {
+    return volume.volumeSpec().accessModes();
   }
 
   String fsType() {
-    return volume.source().path("fsType").asText("");
+    return volume.csi().fsType();
   }
 }

@@ -11,8 +11,10 @@ import dev.keelson.agent.csi.proto.NodeStageVolumeRequest;
 import dev.keelson.agent.csi.proto.VolumeCapability;
 import dev.keelson.agent.csi.proto.VolumeCapability.AccessMode.Mode;
 import dev.keelson.agent.volume.files.Ownership;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.CSIPersistentVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Builds the requests that set up a pod's volume, according to the driver's capabilities and its CSIDriver. */
@@ -31,27 +33,28 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
   NodeStageVolumeRequest stage(Map<String, String> publishContext) throws CsiFailure, InterruptedException {
     return NodeStageVolumeRequest.newBuilder().setVolumeId(volume.volume().handle())
         .putAllPublishContext(publishContext).setStagingTargetPath(stagingPath()).setVolumeCapability(capability())
-        .putAllSecrets(services.cluster().secret(volume, "nodeStageSecretRef")).putAllVolumeContext(attributes())
-        .build();
+        .putAllSecrets(services.cluster().secret(source().nodeStageSecretRef(), "nodeStageSecretRef"))
+        .putAllVolumeContext(source().volumeAttributes()).build();
   }
 
   NodePublishVolumeRequest publish(Map<String, String> publishContext)
       throws CsiFailure, IOException, InterruptedException {
-    var context = attributes();
-    var secrets = services.cluster().secret(volume, "nodePublishSecretRef");
+    var context = new HashMap<>(source().volumeAttributes());
+    var secrets = services.cluster().secret(source().nodePublishSecretRef(), "nodePublishSecretRef");
     var pod = volume.pod();
-    if (settings.wantsPodInfo()) {
-      context.put(PREFIX + "pod.name", Metadata.name(pod));
-      context.put(PREFIX + "pod.namespace", Metadata.namespace(pod));
-      context.put(PREFIX + "pod.uid", Metadata.uid(pod));
-      context.put(PREFIX + "serviceAccount.name", pod.at("/spec/serviceAccountName").asText(""));
+    if (settings.spec().podInfoOnMount().orElse(false)) {
+      context.put(PREFIX + "pod.name", pod.name());
+      context.put(PREFIX + "pod.namespace", pod.namespace());
+      context.put(PREFIX + "pod.uid", pod.uid());
+      context.put(PREFIX + "serviceAccount.name", pod.spec().serviceAccountName());
       context.put(PREFIX + "ephemeral", Boolean.toString(volume.ephemeral()));
     }
-    if (!settings.tokenRequests().isEmpty()) {
+    if (!settings.spec().tokenRequests().isEmpty()) {
       var tokens = JsonNodeFactory.instance.objectNode();
-      settings.tokenRequests()
-          .forEach(request -> tokens.set(request.path("audience").asText(""), services.host().token(pod, request)));
-      (settings.wantsTokensInSecrets() ? secrets : context).put(PREFIX + "serviceAccount.tokens", tokens.toString());
+      settings.spec().tokenRequests()
+          .forEach(request -> tokens.set(request.audience(), services.host().token(pod, request).json()));
+      (settings.spec().serviceAccountTokenInSecrets().orElse(false) ? secrets : context)
+          .put(PREFIX + "serviceAccount.tokens", tokens.toString());
     }
     return NodePublishVolumeRequest.newBuilder().setVolumeId(volume.volume().handle())
         .putAllPublishContext(publishContext).setStagingTargetPath(stagingPath())
@@ -63,11 +66,11 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
     return NodeExpandVolumeRequest.newBuilder().setVolumeId(volume.volume().handle())
         .setVolumePath(services.layout().targetForDriver(volume.publication())).setStagingTargetPath(stagingPath())
         .setCapacityRange(CapacityRange.newBuilder().setRequiredBytes(bytes)).setVolumeCapability(capability())
-        .putAllSecrets(services.cluster().secret(volume, "nodeExpandSecretRef")).build();
+        .putAllSecrets(services.cluster().secret(source().nodeExpandSecretRef(), "nodeExpandSecretRef")).build();
   }
 
-  private Map<String, String> attributes() {
-    return Cluster.strings(volume.volume().source().path("volumeAttributes"));
+  private CSIPersistentVolumeSource source() {
+    return volume.volume().csi();
   }
 
   private VolumeCapability capability() throws CsiFailure {
@@ -77,7 +80,7 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
       return capability.setBlock(VolumeCapability.BlockVolume.getDefaultInstance()).build();
     }
     var mount = VolumeCapability.MountVolume.newBuilder().setFsType(volume.fsType());
-    volume.volume().spec().path("mountOptions").forEach(option -> mount.addMountFlags(option.asText()));
+    mount.addAllMountFlags(volume.volume().volumeSpec().mountOptions());
     var group = Ownership.of(volume.pod()).group();
     if (group.isPresent() && driver.has(RPC.Type.VOLUME_MOUNT_GROUP)) {
       mount.setVolumeMountGroup(Integer.toString(group.getAsInt()));
@@ -88,10 +91,10 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
   /** As in kubelet, the first access mode of the volume decides. */
   private Mode mode() throws CsiFailure {
     boolean precise = driver.has(RPC.Type.SINGLE_NODE_MULTI_WRITER);
-    return switch (volume.accessModes().stream().findFirst().orElse("")) {
-      case "ReadOnlyMany" -> Mode.MULTI_NODE_READER_ONLY;
-      case "ReadWriteMany" -> Mode.MULTI_NODE_MULTI_WRITER;
-      case "ReadWriteOncePod" -> precise ? Mode.SINGLE_NODE_SINGLE_WRITER : Mode.SINGLE_NODE_WRITER;
+    return switch (volume.accessModes().stream().findFirst().orElse(PersistentVolumeAccessMode.UNSET)) {
+      case READ_ONLY_MANY -> Mode.MULTI_NODE_READER_ONLY;
+      case READ_WRITE_MANY -> Mode.MULTI_NODE_MULTI_WRITER;
+      case READ_WRITE_ONCE_POD -> precise ? Mode.SINGLE_NODE_SINGLE_WRITER : Mode.SINGLE_NODE_WRITER;
       default -> precise ? Mode.SINGLE_NODE_MULTI_WRITER : Mode.SINGLE_NODE_WRITER;
     };
   }

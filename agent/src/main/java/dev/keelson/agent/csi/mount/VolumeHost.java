@@ -1,14 +1,15 @@
 package dev.keelson.agent.csi.mount;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequestStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.storage.v1.TokenRequest;
 import java.time.Duration;
 
 /** What the volumes of drivers need from the rest of the agent. Called by many threads. */
 public interface VolumeHost extends EventRecorder {
   /** The status of a TokenRequest for the pod; {@code request} is an item of a CSIDriver's {@code tokenRequests}. */
-  JsonNode token(ObjectNode pod, JsonNode request);
+  TokenRequestStatus token(Pod pod, TokenRequest request);
 
   /** For the metrics; {@code operation} is kubelet's name, such as {@code volume_mount}. */
   void finished(String operation, String driver, boolean succeeded, Duration took);

@@ -1,8 +1,7 @@
 package dev.keelson.agent.device.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +45,7 @@ public final class Allocations {
   }
 
   /** Those for the resources of plugins. */
-  List<Request> requests(JsonNode pod) {
+  List<Request> requests(Pod pod) {
     return plugins.isEmpty() ? List.of()
         : Request.of(pod).stream().filter(request -> plugins.find(request.resource()).isPresent()).toList();
   }
@@ -55,12 +54,12 @@ public final class Allocations {
    * Before each sandbox of a pod. Even a pod that has devices waits for their plugins, because after a reboot the
    * devices may not be set up yet. Those that are no longer healthy are replaced.
    */
-  public void allocate(ObjectNode pod) throws AllocationFailure, InterruptedException {
+  public void allocate(Pod pod) throws AllocationFailure, InterruptedException {
     var requests = requests(pod);
     if (requests.isEmpty()) {
       return;
     }
-    var uid = Metadata.uid(pod);
+    var uid = pod.uid();
     waiting.put(uid, requests);
     for (var request : requests) {
       var resource = allocator.require(request.resource());
@@ -85,8 +84,8 @@ public final class Allocations {
   }
 
   /** Before each start of a container. It needs a plugin only if that asked to be called, or nothing is recorded. */
-  public List<Allocation> beforeStart(ObjectNode pod, String container) throws AllocationFailure, InterruptedException {
-    var uid = Metadata.uid(pod);
+  public List<Allocation> beforeStart(Pod pod, String container) throws AllocationFailure, InterruptedException {
+    var uid = pod.uid();
     var requests = requests(pod);
     var allocations = new ArrayList<Allocation>();
     for (var request : requests) {
@@ -120,7 +119,7 @@ public final class Allocations {
   }
 
   /** Takes this node as the API has it now. */
-  public void nodeChanged(JsonNode node) {
+  public void nodeChanged(Node node) {
     plugins.forgetExpired(node, name -> checkpoint.all().anyMatch(each -> each.resource().equals(name))
         || waiting.values().stream().flatMap(List::stream).anyMatch(each -> each.resource().equals(name)));
   }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.device.plugin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -17,12 +17,12 @@ public record DeviceAdmission(Allocations allocations) {
    *
    * @param running the node's other pods that have not terminated
    */
-  public Optional<String> refusal(Collection<ObjectNode> running, ObjectNode pod) {
+  public Optional<String> refusal(Collection<Pod> running, Pod pod) {
     for (var resource : resources(pod)) {
       long needed = unallocated(pod, resource.name());
       if (resource.plugin().isPresent() && needed > 0) {
         var taken = Checkpoint.ids(
-            running.stream().flatMap(other -> allocations.of(Metadata.uid(other)).stream()), resource.name());
+            running.stream().flatMap(other -> allocations.of(other.uid()).stream()), resource.name());
         long available = resource.healthy().stream().filter(id -> !taken.contains(id)).count()
             - running.stream().mapToLong(other -> unallocated(other, resource.name())).sum();
         if (needed > available) {
@@ -34,26 +34,26 @@ public record DeviceAdmission(Allocations allocations) {
   }
 
   /** The node for the other checks: without the resources that {@link #refusal} decides about. */
-  public ObjectNode remainder(ObjectNode node, ObjectNode pod) {
+  public Node remainder(Node node, Pod pod) {
     var decided = resources(pod).stream().filter(resource -> !resource.expired()).map(Resource::name).toList();
     if (decided.isEmpty()) {
       return node;
     }
-    var copy = node.deepCopy();
-    copy.withObjectProperty("status").withObjectProperty("allocatable").remove(decided);
+    var copy = node.copy();
+    decided.forEach(copy.editStatus().editAllocatable().texts()::remove);
     return copy;
   }
 
-  private List<Resource> resources(ObjectNode pod) {
+  private List<Resource> resources(Pod pod) {
     return allocations.requests(pod).stream().map(Request::resource).distinct()
         .flatMap(name -> allocations.plugins().find(name).stream()).toList();
   }
 
-  private long unallocated(ObjectNode pod, String resource) {
+  private long unallocated(Pod pod, String resource) {
     if (allocations.requests(pod).stream().noneMatch(request -> request.resource().equals(resource))) {
       return 0;
     }
-    return Math.max(0, PodAmounts.bareRequests(pod.path("spec")).get(resource).value()
-        - Checkpoint.ids(allocations.of(Metadata.uid(pod)).stream(), resource).size());
+    return Math.max(0, PodAmounts.bareRequests(pod.spec()).get(resource).value()
+        - Checkpoint.ids(allocations.of(pod.uid()).stream(), resource).size());
   }
 }

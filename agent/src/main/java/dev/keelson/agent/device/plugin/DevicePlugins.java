@@ -1,11 +1,11 @@
 package dev.keelson.agent.device.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.node.DeviceCount;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.agent.plugin.PluginHandler;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -201,10 +201,10 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   }
 
   /** Forgets each expired resource that the node shows without capacity, so that its name is free for other uses. */
-  void forgetExpired(JsonNode node, Predicate<String> inUse) {
+  void forgetExpired(Node node, Predicate<String> inUse) {
     for (var resource : resources.values()) {
       var name = resource.name();
-      if (resource.expired() && node.path("status").path("capacity").path(name).asText("0").equals("0")
+      if (resource.expired() && node.status().capacity().texts().getOrDefault(name, "0").equals("0")
           && !inUse.test(name)) {
         forget(resource);
       }

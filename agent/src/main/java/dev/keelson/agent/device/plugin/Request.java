@@ -1,9 +1,9 @@
 package dev.keelson.agent.device.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.node.ReportedResources;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodClaims;
-import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,21 +15,18 @@ import java.util.List;
  */
 record Request(String container, String resource, long count, int position, boolean stays) {
   /** Without those that a ResourceClaim satisfies. */
-  static List<Request> of(JsonNode pod) {
+  static List<Request> of(Pod pod) {
     var requests = new ArrayList<Request>();
     int position = 0;
-    for (var list : List.of("initContainers", "containers")) {
-      for (var container : pod.path("spec").path(list)) {
-        var name = container.path("name").asText();
-        boolean stays = list.equals("containers") || container.path("restartPolicy").asText().equals("Always");
-        for (var limit : container.path("resources").path("limits").properties()) {
-          if (ReportedResources.isExtended(limit.getKey()) && !PodClaims.provide(pod, limit.getKey())) {
-            long count = Quantity.parse(limit.getValue().asText()).value();
-            requests.add(new Request(name, limit.getKey(), count, position, stays));
-          }
+    for (var container : Containers.withResources(pod.spec())) {
+      boolean stays = position >= pod.spec().initContainers().size() || Containers.isSidecar(container);
+      var limits = container.resources().limits();
+      for (var resource : limits.keySet()) {
+        if (ReportedResources.isExtended(resource) && !PodClaims.provide(pod, resource)) {
+          requests.add(new Request(container.name(), resource, limits.getOrZero(resource).value(), position, stays));
         }
-        position++;
       }
+      position++;
     }
     requests.removeIf(request -> request.count() <= 0);
     return requests;

@@ -1,7 +1,5 @@
 package dev.keelson.agent.device.podresources;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.PreparedClaim;
 import dev.keelson.agent.device.plugin.Allocations;
@@ -10,24 +8,25 @@ import dev.keelson.agent.device.podresources.proto.ContainerDevices;
 import dev.keelson.agent.device.podresources.proto.ContainerResources;
 import dev.keelson.agent.device.podresources.proto.DynamicResource;
 import dev.keelson.agent.device.podresources.proto.PodResources;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.stream.Stream;
 
 /** Describes devices in the messages of the API. */
 record Listing(Allocations allocations, Devices claims) {
   /** Of the init containers, only sidecars are listed. */
-  PodResources pod(ObjectNode pod) {
-    var spec = pod.path("spec");
-    var sidecars = spec.path("initContainers").valueStream()
-        .filter(container -> container.path("restartPolicy").asText().equals("Always"));
-    var containers = Stream.concat(sidecars, spec.path("containers").valueStream()).map(each -> container(pod, each));
-    return PodResources.newBuilder().setName(Metadata.name(pod)).setNamespace(Metadata.namespace(pod))
+  PodResources pod(Pod pod) {
+    var spec = pod.spec();
+    var sidecars = spec.initContainers().stream().filter(Containers::isSidecar);
+    var containers = Stream.concat(sidecars, spec.containers().stream()).map(each -> container(pod, each));
+    return PodResources.newBuilder().setName(pod.name()).setNamespace(pod.namespace())
         .addAllContainers(containers.toList()).build();
   }
 
-  private ContainerResources container(ObjectNode pod, JsonNode container) {
-    var message = ContainerResources.newBuilder().setName(container.path("name").asText());
-    allocations.of(Metadata.uid(pod)).stream().filter(each -> each.container().equals(message.getName()))
+  private ContainerResources container(Pod pod, Container container) {
+    var message = ContainerResources.newBuilder().setName(container.name());
+    allocations.of(pod.uid()).stream().filter(each -> each.container().equals(message.getName()))
         .forEach(each -> each.ids().forEach(id -> message.addDevices(device(each.resource(), id))));
     claims.preparedFor(pod, container).forEach(claim -> message.addDynamicResources(claim(claim)));
     return message.build();

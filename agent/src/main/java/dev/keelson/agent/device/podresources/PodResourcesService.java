@@ -1,6 +1,5 @@
 package dev.keelson.agent.device.podresources;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.plugin.Allocations;
 import dev.keelson.agent.device.podresources.proto.GetRequest;
@@ -10,6 +9,7 @@ import dev.keelson.agent.device.podresources.proto.PodResourcesListerGrpc;
 import dev.keelson.agent.grpc.UnixServer;
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -25,14 +25,14 @@ import java.util.function.Supplier;
 
 /** Serves {@code v1}, and for older clients {@code v1alpha1}, whose only method has a subset of the fields. */
 public final class PodResourcesService implements UnixServer.Services {
-  private final Supplier<List<ObjectNode>> pods;
+  private final Supplier<List<Pod>> pods;
   private final Allocations allocations;
   private final Devices claims;
   /** By the end of their names. */
   private final Map<String, Counts> counters = new ConcurrentSkipListMap<>();
 
   /** @param pods those of the node that have not terminated */
-  public PodResourcesService(Supplier<List<ObjectNode>> pods, Allocations allocations, Devices claims) {
+  public PodResourcesService(Supplier<List<Pod>> pods, Allocations allocations, Devices claims) {
     this.pods = pods;
     this.allocations = allocations;
     this.claims = claims;

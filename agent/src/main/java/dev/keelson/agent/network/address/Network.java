@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.address;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
@@ -41,8 +40,8 @@ public record Network(InetAddress address, int bits) implements Comparable<Netwo
   }
 
   /** The valid networks in an array of texts. */
-  public static List<Network> parseAll(JsonNode texts) {
-    return texts.valueStream().flatMap(text -> parse(text.asText()).stream()).toList();
+  public static List<Network> parseAll(List<String> texts) {
+    return texts.stream().flatMap(text -> parse(text).stream()).toList();
   }
 
   /** The network that has this address only. */

@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.address;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -36,13 +35,12 @@ public final class PodRanges {
   /** The fields of a node that the decision depends on. */
   public record Claim(String node, String created, List<Network> networks, List<Network> cluster,
       List<InetAddress> addresses) {
-    public static Claim of(JsonNode node) {
-      return new Claim(Metadata.name(node), Metadata.text(node, "creationTimestamp"),
-          Network.parseAll(node.path("spec").path("podCIDRs")),
-          Stream.of(node.path("metadata").path("annotations").path(CLUSTER_CIDR).asText("").split(","))
+    public static Claim of(Node node) {
+      return new Claim(node.name(), node.metadata().creationTimestampText(),
+          Network.parseAll(node.spec().podCIDRs()),
+          Stream.of(node.annotation(CLUSTER_CIDR).split(","))
               .flatMap(text -> Network.parse(text).stream()).toList(),
-          node.path("status").path("addresses").valueStream()
-              .flatMap(address -> IpSyntax.parse(address.path("address").asText()).stream()).toList());
+          node.status().addresses().stream().flatMap(address -> IpSyntax.parse(address.address()).stream()).toList());
     }
   }
 
@@ -55,7 +53,7 @@ public final class PodRanges {
    * Decides for the node {@code self}. The cluster's range and the addresses to protect are read from its own object
    * only, because other nodes can write anything into theirs.
    */
-  public static PodRanges of(Collection<? extends JsonNode> nodes, String self) {
+  public static PodRanges of(Collection<Node> nodes, String self) {
     var claims = nodes.stream().map(Claim::of)
         .sorted(Comparator.comparing(Claim::created).thenComparing(Claim::node)).toList();
     var own = claims.stream().filter(claim -> claim.node().equals(self)).findFirst();

@@ -4,7 +4,6 @@ import dev.keelson.agent.linux.EtherSocket;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.client.election.Servers;
 import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.election.VirtualAddresses;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ public final class ApiAddress implements VirtualAddresses {
 
   private static boolean isNew(ApiClient client, ObjectKey lease) {
     try {
-      return client.find(ResourceTypes.LEASES, lease).isEmpty();
+      return client.find(Lease.TYPE, lease).isEmpty();
     } catch (Refusal unknown) {
       return false;
     }

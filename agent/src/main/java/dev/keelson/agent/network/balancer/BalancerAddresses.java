@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.balancer;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.EtherSocket;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.firewall.Container;
@@ -12,8 +11,9 @@ import dev.keelson.agent.network.firewall.RuleSync;
 import dev.keelson.agent.network.firewall.Tables;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -48,7 +48,7 @@ public final class BalancerAddresses implements AutoCloseable {
 
   private final BalancerSettings settings;
   private final ServiceBook services;
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
   private final Device device;
   private final Tables tables;
   private final Announcement.Wire wire;
@@ -65,8 +65,8 @@ public final class BalancerAddresses implements AutoCloseable {
   private Optional<Set<String>> held = Optional.empty();
   private Optional<Device.Card> card = Optional.empty();
 
-  private BalancerAddresses(BalancerSettings settings, ServiceBook services, Informer nodes, Announcement.Wire wire,
-      InstantSource clock, RuleReporter reporter) {
+  private BalancerAddresses(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
+      Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     this.settings = settings;
     this.services = services;
     this.nodes = nodes;
@@ -83,13 +83,13 @@ public final class BalancerAddresses implements AutoCloseable {
    *
    * @param services closed by the caller, as are the nodes
    */
-  public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
+  public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
       InstantSource clock, RuleReporter reporter) {
     return start(settings, services, nodes, EtherSocket::send, clock, reporter);
   }
 
   /** The same, with another sender of Ethernet frames. */
-  public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, Informer nodes,
+  public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
       Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
     started.silences.add(services.listen(started::note));
@@ -113,10 +113,9 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   /** The addresses that this node announces, each with its service. Also sets those that it probes. */
-  private Map<String, ObjectNode> wanted() {
-    var alive = nodes.indexer().all().stream().filter(Shares::isReady)
-        .map(Metadata::name).collect(Collectors.toSet());
-    var wanted = new TreeMap<String, ObjectNode>();
+  private Map<String, Service> wanted() {
+    var alive = nodes.lister().all().stream().filter(Shares::isReady).map(Node::name).collect(Collectors.toSet());
+    var wanted = new TreeMap<String, Service>();
     var places = new HashMap<String, Integer>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
@@ -173,7 +172,7 @@ public final class BalancerAddresses implements AutoCloseable {
             handBack(address);
           }
         }
-        var announced = new TreeMap<String, ObjectNode>();
+        var announced = new TreeMap<String, Service>();
         for (var each : owners.entrySet()) {
           if (present.contains(each.getKey()) ? anew : add(each.getKey(), each.getValue())) {
             announced.put(each.getKey(), each.getValue());
@@ -222,7 +221,7 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   /** Returns whether the kernel took the address. */
-  private boolean add(String address, ObjectNode service) throws InterruptedException {
+  private boolean add(String address, Service service) throws InterruptedException {
     try {
       device.add(address);
       refused.remove(address);
@@ -236,9 +235,9 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  private void report(String address, ObjectNode service, ToolFailure failed) {
+  private void report(String address, Service service, ToolFailure failed) {
     if (refused.add(address)) {
-      reporter.warn("v1", "Service", service, "FailedToAnnounce",
+      reporter.warn(Service.TYPE, service, "FailedToAnnounce",
           "Failed to announce load balancer IP " + address + ": " + failed.getMessage());
     }
   }
@@ -248,7 +247,7 @@ public final class BalancerAddresses implements AutoCloseable {
     rounds.news();
   }
 
-  private void announce(Map<String, ObjectNode> addresses) throws IOException, InterruptedException {
+  private void announce(Map<String, Service> addresses) throws IOException, InterruptedException {
     if (addresses.isEmpty()) {
       return;
     }

@@ -1,7 +1,11 @@
 package dev.keelson.agent.network.balancer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointConditions;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -22,10 +26,10 @@ final class Shares {
   private Shares() {}
 
   /** The addresses of a service that nodes are to announce, as {@link IpSyntax#text} writes them. */
-  static List<String> addresses(JsonNode service) {
-    boolean ours = isTrue(service, ANNOUNCED) && service.at("/spec/type").asText("").equals("LoadBalancer");
-    return ours ? service.at("/status/loadBalancer/ingress").valueStream()
-        .flatMap(ingress -> IpSyntax.parse(ingress.path("ip").asText("")).stream()).map(IpSyntax::text).toList()
+  static List<String> addresses(Service service) {
+    boolean ours = service.status().isTrue(ANNOUNCED) && service.spec().type() == ServiceType.LOAD_BALANCER;
+    return ours ? service.status().loadBalancer().ingress().stream()
+        .flatMap(ingress -> IpSyntax.parse(ingress.ip()).stream()).map(IpSyntax::text).toList()
         : List.of();
   }
 
@@ -35,8 +39,8 @@ final class Shares {
    *
    * @param alive names of the nodes that are ready
    */
-  static List<String> line(String address, JsonNode service, Collection<ObjectNode> slices, Set<String> alive) {
-    var able = service.at("/spec/externalTrafficPolicy").asText("").equals("Local") ? hosts(slices) : alive;
+  static List<String> line(String address, Service service, Collection<EndpointSlice> slices, Set<String> alive) {
+    var able = service.spec().externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL ? hosts(slices) : alive;
     return alive.stream().filter(able::contains).map(node -> Map.entry(node, weight(node, address)))
         .sorted(Map.Entry.<String, UUID>comparingByValue().reversed()).limit(1 + SUCCESSORS).map(Map.Entry::getKey)
         .toList();
@@ -46,28 +50,23 @@ final class Shares {
    * Nodes with a ready endpoint, or if there is none, with one that still responds while it terminates: packets must
    * stay on the node where they arrive, so they are sent there.
    */
-  private static Set<String> hosts(Collection<ObjectNode> slices) {
-    var ready = hosts(slices, conditions -> conditions.path("ready").asBoolean(true));
-    return ready.isEmpty() ? hosts(slices, conditions -> conditions.path("serving").asBoolean(false)) : ready;
+  private static Set<String> hosts(Collection<EndpointSlice> slices) {
+    var ready = hosts(slices, conditions -> conditions.ready().orElse(true));
+    return ready.isEmpty() ? hosts(slices, conditions -> conditions.serving().orElse(false)) : ready;
   }
 
-  private static Set<String> hosts(Collection<ObjectNode> slices, Predicate<JsonNode> able) {
-    return slices.stream().flatMap(slice -> slice.path("endpoints").valueStream())
-        .filter(endpoint -> able.test(endpoint.path("conditions")))
-        .map(endpoint -> endpoint.path("nodeName").asText("")).collect(Collectors.toSet());
+  private static Set<String> hosts(Collection<EndpointSlice> slices, Predicate<EndpointConditions> able) {
+    return slices.stream().flatMap(slice -> slice.endpoints().stream())
+        .filter(endpoint -> able.test(endpoint.conditions()))
+        .map(endpoint -> endpoint.nodeName().orElse("")).collect(Collectors.toSet());
   }
 
   private static UUID weight(String node, String address) {
     return UUID.nameUUIDFromBytes((node + " " + address).getBytes(StandardCharsets.UTF_8));
   }
 
-  static boolean isReady(JsonNode node) {
-    return isTrue(node, "Ready")
-        && !node.path("metadata").path("labels").has("node.kubernetes.io/exclude-from-external-load-balancers");
-  }
-
-  private static boolean isTrue(JsonNode object, String condition) {
-    return object.path("status").path("conditions").valueStream().anyMatch(each ->
-        each.path("type").asText().equals(condition) && each.path("status").asText().equals("True"));
+  static boolean isReady(Node node) {
+    return node.status().isTrue("Ready")
+        && !node.metadata().labels().containsKey("node.kubernetes.io/exclude-from-external-load-balancers");
   }
 }

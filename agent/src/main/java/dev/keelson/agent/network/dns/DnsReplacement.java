@@ -18,8 +18,7 @@ public final class DnsReplacement implements BooleanSupplier {
     this.services = services;
     var text = IpSyntax.text(address);
     var _ = services.listen(key -> {
-      if (services.service(key).stream().flatMap(service -> service.path("spec").path("clusterIPs").valueStream())
-          .anyMatch(ip -> text.equals(ip.asText()))) {
+      if (services.service(key).filter(service -> service.spec().clusterIPs().contains(text)).isPresent()) {
         owners.add(key);
       } else {
         owners.remove(key);
@@ -30,6 +29,6 @@ public final class DnsReplacement implements BooleanSupplier {
   @Override
   public boolean getAsBoolean() {
     return owners.stream().flatMap(key -> services.slices(key).stream())
-        .anyMatch(slice -> !slice.path("endpoints").isEmpty());
+        .anyMatch(slice -> !slice.endpoints().isEmpty());
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.agent.network.dns;
 
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.pod.environment.NodeResolvers;
-import dev.keelson.orchestrator.value.KubeletNodes;
+import dev.keelson.orchestrator.object.KubeletNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 

@@ -1,11 +1,15 @@
 package dev.keelson.agent.network.dns;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.agent.network.address.Protocols;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An endpoint that has its own name below the name of its service.
@@ -17,14 +21,22 @@ record Host(String name, InetAddress address, List<Port> ports) {
   record Port(String name, String protocol, int number) {
     private static final int NUMBER_MAX = 65_535;
 
-    /** The API does not check the range of a slice's port, so those outside it are left out. */
-    static List<Port> all(JsonNode ports) {
-      return ports.valueStream().map(Port::of).filter(port -> port.number >= 0 && port.number <= NUMBER_MAX).toList();
+    static List<Port> all(Service service) {
+      return valid(service.spec().ports().stream().map(port -> of(port.name(), port.protocolText(), port.port())));
     }
 
-    private static Port of(JsonNode port) {
-      return new Port(port.path("name").asText("").toLowerCase(Locale.ROOT),
-          port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT), port.path("port").asInt());
+    static List<Port> all(EndpointSlice slice) {
+      return valid(slice.ports().stream()
+          .map(port -> of(port.name().orElse(""), port.protocolText(), port.port().orElse(0))));
+    }
+
+    /** The API does not check the range of a slice's port, so those outside it are left out. */
+    private static List<Port> valid(Stream<Port> ports) {
+      return ports.filter(port -> port.number >= 0 && port.number <= NUMBER_MAX).toList();
+    }
+
+    private static Port of(String name, String protocol, int number) {
+      return new Port(name.toLowerCase(Locale.ROOT), Protocols.lowerCase(protocol), number);
     }
 
     boolean is(String otherName, String otherProtocol) {
@@ -33,8 +45,8 @@ record Host(String name, InetAddress address, List<Port> ports) {
   }
 
   /** Empty if the endpoint has no IP address. */
-  static Optional<Host> of(JsonNode endpoint, List<Port> ports) {
-    return IpSyntax.parse(endpoint.path("addresses").path(0).asText()).map(address -> new Host(
-        endpoint.path("hostname").asText(IpSyntax.text(address).replace('.', '-').replace(':', '-')), address, ports));
+  static Optional<Host> of(Endpoint endpoint, List<Port> ports) {
+    return endpoint.addresses().stream().findFirst().flatMap(IpSyntax::parse).map(address -> new Host(
+        endpoint.hostname().orElse(IpSyntax.text(address).replace('.', '-').replace(':', '-')), address, ports));
   }
 }

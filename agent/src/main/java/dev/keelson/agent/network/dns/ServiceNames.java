@@ -1,6 +1,9 @@
 package dev.keelson.agent.network.dns;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.discovery.v1.AddressType;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -15,22 +18,20 @@ import java.util.List;
  * @param hosts endpoints that are ready, or count as such
  */
 record ServiceNames(List<InetAddress> addresses, String alias, List<Host.Port> ports, List<Host> hosts) {
-  static ServiceNames of(JsonNode service, Collection<? extends JsonNode> slices) {
-    var spec = service.path("spec");
-    var addresses = spec.path("clusterIPs").valueStream()
-        .flatMap(address -> IpSyntax.parse(address.asText()).stream()).toList();
-    var alias = spec.path("type").asText("").equals("ExternalName") ? spec.path("externalName").asText("") : "";
+  static ServiceNames of(Service service, Collection<EndpointSlice> slices) {
+    var spec = service.spec();
+    var addresses = spec.clusterIPs().stream().flatMap(address -> IpSyntax.parse(address).stream()).toList();
+    var alias = spec.type() == ServiceType.EXTERNAL_NAME ? spec.externalName() : "";
     var hosts = new ArrayList<Host>();
     for (var slice : slices) {
-      var ports = Host.Port.all(slice.path("ports"));
-      for (var endpoint : slice.path("endpoints")) {
-        if (endpoint.path("conditions").path("ready").asBoolean(true)
-            && !slice.path("addressType").asText("").equals("FQDN")) {
+      var ports = Host.Port.all(slice);
+      for (var endpoint : slice.endpoints()) {
+        if (endpoint.conditions().ready().orElse(true) && slice.addressType() != AddressType.FQDN) {
           Host.of(endpoint, ports).ifPresent(hosts::add);
         }
       }
     }
-    return new ServiceNames(addresses, alias, Host.Port.all(spec.path("ports")), hosts);
+    return new ServiceNames(addresses, alias, Host.Port.all(service), hosts);
   }
 
   /** The same with some of its hosts only, each by itself as those of a headless one. */

@@ -1,11 +1,11 @@
 package dev.keelson.agent.network.firewall;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +23,11 @@ public record RuleReporter(EventRecorder events, PartHealth health, Consumer<Thr
   private static final int MESSAGE_LENGTH_MAX = 1_000;
 
   /** Records a Warning event on the object, which may lack its type, as the items of a list do. */
-  public void warn(String apiVersion, String kind, JsonNode object, String reason, String message) {
-    var about = JsonNodeFactory.instance.objectNode().put("apiVersion", apiVersion).put("kind", kind);
-    about.set("metadata", object.path("metadata").deepCopy());
+  public <T extends ApiObject> void warn(ObjectType<T> type, T object, String reason, String message) {
+    var about = type.create();
+    about.editMetadata().tree().setAll(object.metadata().copy().tree());
     var shortened = message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
-    LOG.warn("{} {}: {}", kind, ObjectKey.of(about), shortened);
+    LOG.warn("{} {}: {}", type.kind(), ObjectKey.of(about), shortened);
     events.record(about, EventType.WARNING, reason, shortened);
   }
 }

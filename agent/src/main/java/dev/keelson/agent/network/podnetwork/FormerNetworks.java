@@ -2,9 +2,9 @@ package dev.keelson.agent.network.podnetwork;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +32,8 @@ public final class FormerNetworks {
    * Those of the networks that this node does not have; none while it waits for its pod network. One that overlaps a
    * current network is not among them: new sandboxes would get addresses in it, and be replaced again and again.
    */
-  public static List<String> among(List<String> networks, ObjectNode node) {
-    var own = Network.parseAll(node.path("spec").path("podCIDRs"));
+  public static List<String> among(List<String> networks, Node node) {
+    var own = Network.parseAll(node.spec().podCIDRs());
     return own.isEmpty() ? List.of() : networks.stream()
         .filter(text -> Network.parse(text).filter(network -> own.stream().noneMatch(network::overlaps)).isPresent())
         .toList();

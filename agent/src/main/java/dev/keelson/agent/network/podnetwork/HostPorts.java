@@ -1,18 +1,18 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * A second set of rules for the host ports of the node's pods. The plugin portmap writes its rules only when a pod
@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  */
 final class HostPorts {
   private static final Set<String> PROTOCOLS = Set.of("tcp", "udp", "sctp");
-  private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
   private final Map<String, List<Mapping>> byPodUid = new ConcurrentHashMap<>();
 
@@ -28,33 +27,33 @@ final class HostPorts {
   private record Mapping(String match, String address, int port) {}
 
   /** Returns whether the rules have changed. */
-  boolean podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  boolean podChanged(Optional<Pod> before, Optional<Pod> after) {
     var now = after.map(HostPorts::mappings).orElse(List.of());
     if (!now.isEmpty()) {
-      byPodUid.put(Metadata.uid(after.orElseThrow()), now);
+      byPodUid.put(after.orElseThrow().uid(), now);
     }
-    before.map(Metadata::uid).filter(uid -> now.isEmpty() || !uid.equals(Metadata.uid(after.orElseThrow())))
+    before.map(Pod::uid).filter(uid -> now.isEmpty() || !uid.equals(after.orElseThrow().uid()))
         .ifPresent(byPodUid::remove);
     return !now.equals(before.map(HostPorts::mappings).orElse(List.of()));
   }
 
-  private static List<Mapping> mappings(ObjectNode pod) {
-    var spec = pod.path("spec");
-    if (spec.path("hostNetwork").asBoolean(false) || ENDED.contains(pod.at("/status/phase").asText())) {
+  private static List<Mapping> mappings(Pod pod) {
+    var spec = pod.spec();
+    if (spec.hostNetwork() || PodPhases.isEnded(pod)) {
       return List.of();
     }
-    return Stream.of("initContainers", "containers").flatMap(kind -> spec.path(kind).valueStream())
-        .flatMap(container -> container.path("ports").valueStream()).filter(port -> port.path("hostPort").asInt() > 0)
-        .flatMap(port -> pod.at("/status/podIPs").valueStream()
-            .flatMap(each -> IpSyntax.parse(each.path("ip").asText()).stream())
+    return Containers.withResources(spec).stream()
+        .flatMap(container -> container.ports().stream()).filter(port -> port.hostPort() > 0)
+        .flatMap(port -> pod.status().podIPs().stream()
+            .flatMap(each -> IpSyntax.parse(each.ip()).stream())
             .flatMap(address -> mapping(port, address).stream())).toList();
   }
 
   /** {@code hostIP} may be any text, and one invalid rule would fail the whole table. */
-  private static Optional<Mapping> mapping(JsonNode port, InetAddress pod) {
+  private static Optional<Mapping> mapping(ContainerPort port, InetAddress pod) {
     var family = Family.of(pod);
-    var protocol = port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT);
-    var given = port.path("hostIP").asText("");
+    var protocol = Protocols.lowerCase(port.protocolText());
+    var given = port.hostIP();
     var host = IpSyntax.parse(given).filter(address -> Family.of(address) == family);
     if (!PROTOCOLS.contains(protocol) || (!given.isEmpty() && host.isEmpty())) {
       return Optional.empty();
@@ -62,8 +61,8 @@ final class HostPorts {
     var destination = host.filter(address -> !address.isAnyLocalAddress())
         .map(address -> family.ip() + " daddr " + IpSyntax.text(address) + " ").orElse("");
     return Optional.of(new Mapping(
-        destination + "meta l4proto " + protocol + " th dport " + port.path("hostPort").asInt(), IpSyntax.text(pod),
-        port.path("containerPort").asInt()));
+        destination + "meta l4proto " + protocol + " th dport " + port.hostPort(), IpSyntax.text(pod),
+        port.containerPort()));
   }
 
   /** For {@code nft -f -}, after the rules of {@link Masquerade} for this pod network. */

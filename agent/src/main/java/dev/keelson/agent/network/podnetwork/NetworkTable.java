@@ -4,7 +4,7 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.TableWatch;
-import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

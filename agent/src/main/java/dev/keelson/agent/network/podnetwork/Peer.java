@@ -1,9 +1,8 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.PodRanges;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +19,12 @@ record Peer(String name, List<String> addresses, List<String> podNetworks) {
   }
 
   /** Nodes write their addresses themselves, and they are not validated, so invalid ones are ignored. */
-  static Peer of(JsonNode node, PodRanges ranges) {
-    var name = Metadata.name(node);
+  static Peer of(Node node, PodRanges ranges) {
+    var name = node.name();
     return new Peer(name,
-        node.path("status").path("addresses").valueStream()
-            .filter(address -> address.path("type").asText().equals("InternalIP"))
-            .flatMap(address -> IpSyntax.parse(address.path("address").asText()).stream())
+        node.status().addresses().stream()
+            .filter(address -> address.type().equals("InternalIP"))
+            .flatMap(address -> IpSyntax.parse(address.address()).stream())
             .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
             .map(IpSyntax::text).toList(),
         ranges.ownedBy(name).stream().map(Network::toString).toList());

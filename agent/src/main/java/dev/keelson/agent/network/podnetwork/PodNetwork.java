@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.podnetwork;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
@@ -9,9 +8,11 @@ import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.network.firewall.RuleSync;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
-import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public final class PodNetwork implements AutoCloseable {
 
   private final NetworkSettings settings;
   private final Tools tools;
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
   private final RuleReporter reporter;
   private final RuleSync rounds;
   private final CompletableFuture<Void> guarded;
@@ -57,8 +58,8 @@ public final class PodNetwork implements AutoCloseable {
   /** The CNI files of other networks that were last reported. */
   private List<String> ignored = List.of();
 
-  private PodNetwork(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded, InstantSource clock,
-      RuleReporter reporter) {
+  private PodNetwork(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
+      InstantSource clock, RuleReporter reporter) {
     this.settings = settings;
     this.tools = settings.tools();
     this.nodes = nodes;
@@ -78,13 +79,14 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** The fields of a node that a round depends on. */
-  private static List<Object> inputs(ObjectNode node) {
+  private static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
         WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node));
   }
 
-  private static int agentPort(ObjectNode node) {
-    return node.at("/status/daemonEndpoints/kubeletEndpoint/Port").asInt(USUAL_AGENT_PORT);
+  private static int agentPort(Node node) {
+    var endpoint = node.status().daemonEndpoints().kubeletEndpoint();
+    return endpoint.hasPort() ? endpoint.port() : USUAL_AGENT_PORT;
   }
 
   /**
@@ -93,7 +95,7 @@ public final class PodNetwork implements AutoCloseable {
    * @param nodes of the whole cluster; closed by the caller
    * @param guarded completes when network policies are in force, and pods may be connected
    */
-  public static PodNetwork start(NetworkSettings settings, Informer nodes, CompletableFuture<Void> guarded,
+  public static PodNetwork start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
       InstantSource clock, RuleReporter reporter) {
     var network = new PodNetwork(settings, nodes, guarded, clock, reporter);
     network.rounds.news();
@@ -117,7 +119,7 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** For an informer of this node's pods. */
-  public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     if (hostPorts.podChanged(before, after)) {
       rounds.news();
     }
@@ -148,8 +150,8 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   private void write() throws IOException, InterruptedException {
-    var all = nodes.indexer().all();
-    var found = all.stream().filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).findFirst();
+    var all = nodes.lister().all();
+    var found = all.stream().filter(node -> node.name().equals(settings.nodeName())).findFirst();
     if (found.isEmpty()) {
       kernel = Optional.empty();
       return; // The cluster's mode is unknown, and the default one would end encryption.
@@ -188,9 +190,9 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** Removes what would conflict with another pod network. The bridge stays for the pods that are still on it. */
-  private void leave(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+  private void leave(Topology topology, Node node) throws IOException, InterruptedException {
     if (isConfigured(settings.configurations()) && FormerBridge.pods(topology.links()) > 0) {
-      reporter.warn("v1", "Node", node, "PodNetworkChanged", "The cluster has changed to --pod-network=none, and the"
+      reporter.warn(Node.TYPE, node, "PodNetworkChanged", "The cluster has changed to --pod-network=none, and the"
           + " running pods of this node stay on the former network without its routes; reboot the node");
     }
     FormerBridge.removeIfUnused(settings, topology);
@@ -208,10 +210,10 @@ public final class PodNetwork implements AutoCloseable {
     ready.complete(null);
   }
 
-  private void reportForeignFiles(ObjectNode node) throws IOException {
+  private void reportForeignFiles(Node node) throws IOException {
     var names = settings.directories().foreignFiles();
     if (!ignored.containsAll(names)) {
-      reporter.warn("v1", "Node", node, "CNIConfigIgnored", "Ignoring " + String.join(", ", names) + " in "
+      reporter.warn(Node.TYPE, node, "CNIConfigIgnored", "Ignoring " + String.join(", ", names) + " in "
           + settings.configurations() + ", because the built-in pod network is on; uninstall the other network and"
           + " delete its files, or give the servers --pod-network=none");
     }
@@ -219,11 +221,11 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** Whether rules of the agent must see the packets between two pods on a bridge, such as Flannel's. */
-  private static boolean hasRulesForPods(ObjectNode node) {
+  private static boolean hasRulesForPods(Node node) {
     return ClusterNetwork.of(node).serviceProxy() || ClusterNetwork.of(node).networkPolicy();
   }
 
-  private void loadBridgeFilter(ObjectNode node) throws IOException, InterruptedException {
+  private void loadBridgeFilter(Node node) throws IOException, InterruptedException {
     try {
       if (hasRulesForPods(node)) {
         KernelSettings.loadBridgeFilter(KernelSettings.NET, tools);
@@ -233,7 +235,7 @@ public final class PodNetwork implements AutoCloseable {
     }
   }
 
-  private void setKernel(Topology topology, ObjectNode node) throws IOException, InterruptedException {
+  private void setKernel(Topology topology, Node node) throws IOException, InterruptedException {
     boolean bridge = topology.mode() != Mode.NONE
         || (hasRulesForPods(node) && KernelSettings.hasBridgeFilter(KernelSettings.NET, tools));
     var wanted = new KernelSettings(KernelSettings.NET, bridge,
@@ -246,7 +248,7 @@ public final class PodNetwork implements AutoCloseable {
     }
   }
 
-  private static Openings openings(Topology topology, ObjectNode node) {
+  private static Openings openings(Topology topology, Node node) {
     var cluster = PodRanges.Claim.of(node).cluster().stream().map(Network::toString).toList();
     return new Openings(
         cluster.isEmpty() ? topology.peers().stream().flatMap(peer -> peer.podNetworks().stream()).toList() : cluster,
@@ -259,10 +261,10 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** A failure is only an event: the firewall may let pods through anyway, and the self-test finds out. */
-  private void openFirewall(Openings openings, ObjectNode node) throws InterruptedException {
+  private void openFirewall(Openings openings, Node node) throws InterruptedException {
     var errors = firewall.apply(openings);
     if (!errors.isEmpty() && !errors.equals(firewallErrors)) {
-      reporter.warn("v1", "Node", node, "FailedToOpenFirewall", "Failed to update the machine's firewall; allow"
+      reporter.warn(Node.TYPE, node, "FailedToOpenFirewall", "Failed to update the machine's firewall; allow"
           + " forwarding from and to the pod ranges, and input from them: " + String.join("; ", errors));
     }
     firewallErrors = errors;
@@ -271,14 +273,14 @@ public final class PodNetwork implements AutoCloseable {
   private void report(Map<String, String> causes) {
     causes.forEach((name, cause) -> {
       if (!cause.equals(unrouted.get(name))) {
-        nodes.indexer().get(ObjectKey.of(name)).ifPresent(node -> reporter.warn("v1", "Node", node,
+        nodes.lister().get(ObjectKey.of(name)).ifPresent(node -> reporter.warn(Node.TYPE, node,
             "FailedToCreateRoute", "Node " + settings.nodeName() + " has no route to the pods of this node: " + cause));
       }
     });
     unrouted = causes;
   }
 
-  private Topology topology(ObjectNode node, List<Peer> peers) throws IOException, InterruptedException {
+  private Topology topology(Node node, List<Peer> peers) throws IOException, InterruptedException {
     var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElseThrow();
     var routes = self.addresses().stream().anyMatch(Peer::isSix) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
     var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));

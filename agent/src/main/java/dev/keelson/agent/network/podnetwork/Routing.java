@@ -3,7 +3,7 @@ package dev.keelson.agent.network.podnetwork;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Comparator;

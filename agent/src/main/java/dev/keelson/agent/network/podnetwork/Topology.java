@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.podnetwork;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.value.ClusterNetwork.Mode;
+import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
 import java.util.List;
 import java.util.Optional;
 

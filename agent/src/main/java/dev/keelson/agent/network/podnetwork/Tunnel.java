@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.podnetwork;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.HexFormat;
@@ -33,8 +34,8 @@ final class Tunnel {
   private Tunnel() {}
 
   /** The addresses to which routers translate that of the node, according to its annotation. */
-  static List<String> translatedSources(JsonNode node) {
-    return Stream.of(node.at("/metadata/annotations").path(SOURCE).asText("").split(",", -1))
+  static List<String> translatedSources(Node node) {
+    return Stream.of(node.annotation(SOURCE).split(",", -1))
         .flatMap(text -> IpSyntax.parse(text.strip()).stream()).map(IpSyntax::text).toList();
   }
 

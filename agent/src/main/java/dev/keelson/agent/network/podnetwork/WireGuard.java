@@ -1,15 +1,11 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -54,8 +50,8 @@ final class WireGuard {
     this.client = client;
   }
 
-  static String publicKey(JsonNode node) {
-    return node.path("metadata").path("annotations").path(PUBLIC_KEY).asText("");
+  static String publicKey(Node node) {
+    return node.annotation(PUBLIC_KEY);
   }
 
   static int mtu(Topology topology) {
@@ -65,7 +61,7 @@ final class WireGuard {
   }
 
   /** Creates and configures the device. Returns, by node name, why a node is not a peer. */
-  Map<String, String> apply(Topology topology, Collection<ObjectNode> nodes) throws ToolFailure, InterruptedException {
+  Map<String, String> apply(Topology topology, Collection<Node> nodes) throws ToolFailure, InterruptedException {
     try {
       boolean fits = topology.link(DEVICE).filter(link -> link.path("mtu").asInt() == mtu(topology)
           && link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"))).isPresent();
@@ -112,15 +108,15 @@ final class WireGuard {
   }
 
   /** If two nodes name the same key, the older one keeps it. */
-  static String peers(Topology topology, Collection<ObjectNode> nodes, Map<String, String> causes) {
+  static String peers(Topology topology, Collection<Node> nodes, Map<String, String> causes) {
     var others = topology.others().stream().collect(Collectors.toMap(Peer::name, peer -> peer));
     var keys = new HashSet<String>();
     var text = new StringBuilder();
     for (var node : nodes.stream().sorted(Comparator.comparing(
-        (ObjectNode each) -> Metadata.text(each, "creationTimestamp"))).toList()) {
+        (Node each) -> each.metadata().creationTimestampText())).toList()) {
       var key = publicKey(node);
       boolean unique = keys.add(key);
-      var peer = others.get(ObjectKey.of(node).name());
+      var peer = others.get(node.name());
       if (peer == null || peer.podNetworks().isEmpty()) {
         continue;
       }
@@ -141,12 +137,12 @@ final class WireGuard {
         .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + PORT);
   }
 
-  private void publish(String self, Collection<ObjectNode> nodes) throws ToolFailure, InterruptedException {
+  private void publish(String self, Collection<Node> nodes) throws ToolFailure, InterruptedException {
     var key = tools.run("wg", "show", DEVICE, "public-key").strip();
-    if (nodes.stream().anyMatch(node -> ObjectKey.of(node).name().equals(self) && !publicKey(node).equals(key))) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.putObject("metadata").putObject("annotations").put(PUBLIC_KEY, key);
-      client.patch(ResourceTypes.NODES, ObjectKey.of(self), Patch.merge(body));
+    if (nodes.stream().anyMatch(node -> node.name().equals(self) && !publicKey(node).equals(key))) {
+      var body = Node.empty();
+      body.editMetadata().editAnnotations().put(PUBLIC_KEY, key);
+      client.patch(Node.TYPE, ObjectKey.of(self), Patch.merge(body));
     }
   }
 }

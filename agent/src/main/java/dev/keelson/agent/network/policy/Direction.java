@@ -1,30 +1,34 @@
 package dev.keelson.agent.network.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicyPeer;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicyPort;
+import dev.keelson.orchestrator.types.networking.v1.PolicyType;
 import java.util.List;
 
 /** Ingress or egress. A pod is isolated for each direction separately. */
 enum Direction {
-  INGRESS("Ingress", "ingress", "from", "daddr", "saddr"),
-  EGRESS("Egress", "egress", "to", "saddr", "daddr");
+  INGRESS(PolicyType.INGRESS, "ingress", "daddr", "saddr"),
+  EGRESS(PolicyType.EGRESS, "egress", "saddr", "daddr");
 
-  private final String type;
+  private final PolicyType type;
   private final String word;
-  private final String peers;
   private final String own;
   private final String other;
 
-  Direction(String type, String word, String peers, String own, String other) {
+  /** An ingress or egress rule. */
+  record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
+
+  Direction(PolicyType type, String word, String own, String other) {
     this.type = type;
     this.word = word;
-    this.peers = peers;
     this.own = own;
     this.other = other;
   }
 
   /** Its name in {@code policyTypes}. */
-  String type() {
+  PolicyType type() {
     return type;
   }
 
@@ -51,19 +55,16 @@ enum Direction {
     };
   }
 
-  JsonNode rules(JsonNode policy) {
-    return policy.path("spec").path(word);
-  }
-
-  JsonNode peers(JsonNode rule) {
-    return rule.path(peers);
+  List<Rule> rules(NetworkPolicy policy) {
+    return this == INGRESS ? policy.spec().ingress().stream().map(rule -> new Rule(rule.from(), rule.ports())).toList()
+        : policy.spec().egress().stream().map(rule -> new Rule(rule.to(), rule.ports())).toList();
   }
 
   /** Whether the policy isolates its pods so. Older clients do not say it: then it is what the policy has rules for. */
-  boolean isMeant(JsonNode policy) {
-    var types = policy.path("spec").path("policyTypes");
+  boolean isMeant(NetworkPolicy policy) {
+    var types = policy.spec().policyTypes();
     return types.isEmpty()
-        ? this == INGRESS || policy.path("spec").has(word)
-        : types.valueStream().anyMatch(each -> each.asText().equals(type));
+        ? this == INGRESS || policy.spec().hasEgress()
+        : types.contains(type);
   }
 }

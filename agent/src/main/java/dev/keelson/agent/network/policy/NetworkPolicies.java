@@ -1,8 +1,5 @@
 package dev.keelson.agent.network.policy;
 
-import static dev.keelson.orchestrator.client.ResourceTypes.NETWORK_POLICIES;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.RuleReporter;
@@ -12,8 +9,10 @@ import dev.keelson.agent.network.firewall.Tables;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +43,8 @@ public final class NetworkPolicies implements AutoCloseable {
   private final PolicySettings settings;
   private final ApiClient client;
   private final RandomGenerator random;
-  private final Informer policies;
-  private final Informer nodes;
+  private final TypedInformer<NetworkPolicy> policies;
+  private final TypedInformer<Node> nodes;
   private final Tables tables;
   private final RefusedPolicies refused;
   private final RuleSync rounds;
@@ -54,7 +53,7 @@ public final class NetworkPolicies implements AutoCloseable {
   /** Pods are only watched if there are network policies. */
   private final AtomicReference<Optional<PolicyPods>> pods = new AtomicReference<>(Optional.empty());
 
-  private NetworkPolicies(PolicySettings settings, ApiClient client, Informer nodes, InstantSource clock,
+  private NetworkPolicies(PolicySettings settings, ApiClient client, TypedInformer<Node> nodes, InstantSource clock,
       RandomGenerator random, RuleReporter reporter) {
     this.settings = settings;
     this.client = client;
@@ -62,7 +61,7 @@ public final class NetworkPolicies implements AutoCloseable {
     this.nodes = nodes;
     this.tables = new Tables(settings.tools());
     this.refused = new RefusedPolicies(reporter);
-    this.policies = Informer.start(client, NETWORK_POLICIES, Selection.ALL, random);
+    this.policies = TypedInformer.start(client, NetworkPolicy.TYPE, Selection.ALL, random);
     this.rounds = new RuleSync("network policies", new Writing(), HEALING, clock, reporter);
   }
 
@@ -72,11 +71,11 @@ public final class NetworkPolicies implements AutoCloseable {
    * @param client with the right to watch policies, pods and namespaces
    * @param nodes of the whole cluster; closed by the caller
    */
-  public static NetworkPolicies start(PolicySettings settings, ApiClient client, Informer nodes, InstantSource clock,
-      RandomGenerator random, RuleReporter reporter) {
+  public static NetworkPolicies start(PolicySettings settings, ApiClient client, TypedInformer<Node> nodes,
+      InstantSource clock, RandomGenerator random, RuleReporter reporter) {
     var started = new NetworkPolicies(settings, client, nodes, clock, random, reporter);
     started.policies.listen((before, after) -> {
-      if (!before.map(each -> each.path("spec")).equals(after.map(each -> each.path("spec")))) {
+      if (!before.map(NetworkPolicy::spec).equals(after.map(NetworkPolicy::spec))) {
         started.rounds.news();
       }
     });
@@ -101,13 +100,13 @@ public final class NetworkPolicies implements AutoCloseable {
 
     @Override
     public void apply() throws ToolFailure, InterruptedException {
-      var protectedNode = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ProtectedNode::of);
+      var protectedNode = nodes.lister().get(ObjectKey.of(settings.nodeName())).map(ProtectedNode::of);
       var all = enforced();
       if (protectedNode.isEmpty()) {
         return;
       }
       var podsByNamespace = all.isEmpty() ? PodsByNamespace.NOBODY : known().podsByNamespace();
-      Function<List<ObjectNode>, List<RuleSet>> rules = some -> Stream.of(Family.values())
+      Function<List<NetworkPolicy>, List<RuleSet>> rules = some -> Stream.of(Family.values())
           .filter(family -> family == Family.IPV4 || Files.exists(IPV6))
           .map(family -> PolicyRules.of(some, podsByNamespace, protectedNode.get(), family)).toList();
       try {
@@ -138,10 +137,10 @@ public final class NetworkPolicies implements AutoCloseable {
   }
 
   /** None if the cluster has switched enforcement off. */
-  private Collection<ObjectNode> enforced() {
-    boolean on = nodes.indexer().get(ObjectKey.of(settings.nodeName())).map(ClusterNetwork::of)
+  private Collection<NetworkPolicy> enforced() {
+    boolean on = nodes.lister().get(ObjectKey.of(settings.nodeName())).map(ClusterNetwork::of)
         .map(ClusterNetwork::networkPolicy).orElse(true);
-    return on ? policies.indexer().all() : List.of();
+    return on ? policies.lister().all() : List.of();
   }
 
   private void write(List<RuleSet> rules) throws ToolFailure, InterruptedException {

@@ -1,7 +1,8 @@
 package dev.keelson.agent.network.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicyPeer;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ final class PodsByNamespace {
 
   static final PodsByNamespace NOBODY = new PodsByNamespace(Map.of(), List.of());
 
-  private final Map<String, JsonNode> namespaces;
+  private final Map<String, Map<String, String>> namespaces;
   private final Map<String, List<PolicyPod>> members;
 
   /**
@@ -25,7 +26,7 @@ final class PodsByNamespace {
    *
    * @param namespaces the labels of each
    */
-  PodsByNamespace(Map<String, JsonNode> namespaces, Collection<PolicyPod> members) {
+  PodsByNamespace(Map<String, Map<String, String>> namespaces, Collection<PolicyPod> members) {
     this.namespaces = namespaces;
     this.members = members.stream()
         .collect(Collectors.groupingBy(member -> member.key().namespace(), TreeMap::new, Collectors.toList()));
@@ -40,19 +41,22 @@ final class PodsByNamespace {
     return members.values().stream().flatMap(List::stream);
   }
 
-  /** Those of one namespace. */
-  Stream<PolicyPod> selected(String namespace, JsonNode selector) {
-    var condition = LabelSelector.of(selector);
-    return members.getOrDefault(namespace, List.of()).stream().filter(member -> condition.matches(member.labels()));
+  /** Those that the policy applies to. */
+  Stream<PolicyPod> selected(NetworkPolicy policy) {
+    return matching(policy.namespace(), LabelSelector.of(policy.spec().podSelector()));
   }
 
   /** Those that a peer of a policy means: without selector of namespaces, it speaks of its own. */
-  Stream<PolicyPod> selected(String namespace, JsonNode podSelector, JsonNode namespaceSelector) {
-    if (namespaceSelector.isMissingNode() || namespaceSelector.isNull()) {
-      return selected(namespace, podSelector);
+  Stream<PolicyPod> selected(String namespace, NetworkPolicyPeer peer) {
+    if (!peer.hasNamespaceSelector()) {
+      return matching(namespace, LabelSelector.of(peer.podSelector()));
     }
-    var condition = LabelSelector.of(namespaceSelector);
+    var condition = LabelSelector.of(peer.namespaceSelector());
     return namespaces.entrySet().stream().filter(each -> condition.matches(each.getValue()))
-        .flatMap(each -> selected(each.getKey(), podSelector));
+        .flatMap(each -> matching(each.getKey(), LabelSelector.of(peer.podSelector())));
+  }
+
+  private Stream<PolicyPod> matching(String namespace, LabelSelector selector) {
+    return members.getOrDefault(namespace, List.of()).stream().filter(member -> selector.matches(member.labels()));
   }
 }

@@ -1,15 +1,12 @@
 package dev.keelson.agent.network.policy;
 
-import static dev.keelson.orchestrator.client.ResourceTypes.NAMESPACES;
-import static dev.keelson.orchestrator.client.ResourceTypes.PODS;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.PodNetworking;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,16 +15,16 @@ import java.util.random.RandomGenerator;
 
 /** Watches all pods and namespaces of the cluster, and keeps what network policies need. */
 final class PolicyPods implements AutoCloseable {
-  private final Informer pods;
-  private final Informer namespaces;
+  private final TypedInformer<Pod> pods;
+  private final TypedInformer<Namespace> namespaces;
   private final Map<ObjectKey, PolicyPod> members = new ConcurrentHashMap<>();
-  private final Map<String, JsonNode> labels = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, String>> labels = new ConcurrentHashMap<>();
   private final Runnable news;
 
   private PolicyPods(ApiClient client, RandomGenerator random, Runnable news) {
     this.news = news;
-    pods = Informer.start(client, PODS, Selection.ALL, random, PodNetworking::retainIn);
-    namespaces = Informer.start(client, NAMESPACES, Selection.ALL, random);
+    pods = TypedInformer.start(client, Pod.TYPE, Selection.ALL, random, PodNetworking::retainIn);
+    namespaces = TypedInformer.start(client, Namespace.TYPE, Selection.ALL, random);
   }
 
   /**
@@ -38,12 +35,11 @@ final class PolicyPods implements AutoCloseable {
   static PolicyPods start(ApiClient client, RandomGenerator random, Runnable news) {
     var book = new PolicyPods(client, random, news);
     book.pods.listen((before, after) -> book.note(ObjectKey.of(after.or(() -> before).orElseThrow()), after));
-    book.namespaces.listen((before, after) ->
-        book.name(ObjectKey.of(after.or(() -> before).orElseThrow()).name(), after));
+    book.namespaces.listen((before, after) -> book.name(after.or(() -> before).orElseThrow().name(), after));
     return book;
   }
 
-  private void note(ObjectKey key, Optional<ObjectNode> pod) {
+  private void note(ObjectKey key, Optional<Pod> pod) {
     var now = pod.flatMap(PolicyPod::of);
     var before = Optional.ofNullable(now.isPresent() ? members.put(key, now.get()) : members.remove(key));
     if (!before.equals(now)) {
@@ -51,8 +47,8 @@ final class PolicyPods implements AutoCloseable {
     }
   }
 
-  private void name(String namespace, Optional<ObjectNode> object) {
-    var now = object.map(each -> each.path("metadata").path("labels"));
+  private void name(String namespace, Optional<Namespace> object) {
+    var now = object.map(each -> each.metadata().labels());
     var before = Optional.ofNullable(now.isPresent() ? labels.put(namespace, now.get()) : labels.remove(namespace));
     if (!before.equals(now)) {
       news.run();

@@ -1,12 +1,12 @@
 package dev.keelson.agent.network.policy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.network.firewall.Container;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.SelfTestMark;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ final class PolicyRules {
 
   private final RuleSetBuilder draft;
   private final PodsByNamespace podsByNamespace;
-  private final Map<Direction, Map<ObjectKey, List<ObjectNode>>> isolating = new HashMap<>();
+  private final Map<Direction, Map<ObjectKey, List<NetworkPolicy>>> isolating = new HashMap<>();
 
   private PolicyRules(RuleSetBuilder draft, PodsByNamespace podsByNamespace) {
     this.draft = draft;
@@ -32,7 +32,7 @@ final class PolicyRules {
   }
 
   /** The same for the same input; nothing while there are no policies at all. */
-  static RuleSet of(Collection<ObjectNode> policies, PodsByNamespace podsByNamespace, ProtectedNode protectedNode,
+  static RuleSet of(Collection<NetworkPolicy> policies, PodsByNamespace podsByNamespace, ProtectedNode protectedNode,
       Family family) {
     var rules = new PolicyRules(new RuleSetBuilder(TABLE, family), podsByNamespace);
     if (!policies.isEmpty()) {
@@ -71,10 +71,9 @@ final class PolicyRules {
     draft.baseChain(direction.word(), "filter hook forward priority 0", rules);
   }
 
-  private void find(Direction direction, List<ObjectNode> policies) {
-    var found = new HashMap<ObjectKey, List<ObjectNode>>();
-    policies.stream().filter(direction::isMeant).forEach(policy -> podsByNamespace
-        .selected(ObjectKey.of(policy).namespace(), policy.path("spec").path("podSelector"))
+  private void find(Direction direction, List<NetworkPolicy> policies) {
+    var found = new HashMap<ObjectKey, List<NetworkPolicy>>();
+    policies.stream().filter(direction::isMeant).forEach(policy -> podsByNamespace.selected(policy)
         .forEach(member -> found.computeIfAbsent(member.key(), _ -> new ArrayList<>()).add(policy)));
     isolating.put(direction, found);
   }
@@ -92,7 +91,7 @@ final class PolicyRules {
   }
 
   /** A pod can always reach itself, possibly through a service. */
-  private List<String> chain(Direction direction, String address, List<ObjectNode> policies) {
+  private List<String> chain(Direction direction, String address, List<NetworkPolicy> policies) {
     var rules = new ArrayList<String>();
     rules.add(draft.family().ip() + " " + direction.other() + " " + address + " accept");
     policies.forEach(policy -> rules.add(new PolicyChain(draft, direction, policy, podsByNamespace).write()));

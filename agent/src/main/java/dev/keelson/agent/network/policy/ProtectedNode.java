@@ -1,10 +1,9 @@
 package dev.keelson.agent.network.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 
@@ -19,9 +18,9 @@ record ProtectedNode(String node, List<String> podNetworks, boolean isForeign) {
     podNetworks = List.copyOf(podNetworks);
   }
 
-  static ProtectedNode of(JsonNode node) {
-    return new ProtectedNode(Metadata.name(node),
-        Network.parseAll(node.path("spec").path("podCIDRs")).stream().map(Network::toString).toList(),
+  static ProtectedNode of(Node node) {
+    return new ProtectedNode(node.name(),
+        Network.parseAll(node.spec().podCIDRs()).stream().map(Network::toString).toList(),
         ClusterNetwork.of(node).mode() == ClusterNetwork.Mode.NONE);
   }
 

@@ -1,13 +1,12 @@
 package dev.keelson.agent.network.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.firewall.Culprits;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicySpec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,28 +22,28 @@ import java.util.stream.Stream;
 final class RefusedPolicies {
   private final RuleReporter reporter;
   /** The spec of each as it was refused. A policy with another spec gets a new try. */
-  private final Map<ObjectKey, JsonNode> specs = new HashMap<>();
+  private final Map<ObjectKey, NetworkPolicySpec> specs = new HashMap<>();
 
   RefusedPolicies(RuleReporter reporter) {
     this.reporter = reporter;
   }
 
   /** The policies to enforce, with the refused ones closed. */
-  List<ObjectNode> effective(Collection<ObjectNode> policies) {
-    var still = policies.stream().filter(policy -> policy.path("spec").equals(specs.get(ObjectKey.of(policy))))
+  List<NetworkPolicy> effective(Collection<NetworkPolicy> policies) {
+    var still = policies.stream().filter(policy -> policy.spec().equals(specs.get(ObjectKey.of(policy))))
         .map(ObjectKey::of).collect(Collectors.toSet());
     specs.keySet().retainAll(still);
     return policies.stream().map(policy -> still.contains(ObjectKey.of(policy)) ? closed(policy) : policy).toList();
   }
 
   /** Finds the policies that fail the trial, after the rules of all have failed. */
-  void find(Collection<ObjectNode> policies, Culprits.Trial<ObjectNode> trial)
+  void find(Collection<NetworkPolicy> policies, Culprits.Trial<NetworkPolicy> trial)
       throws ToolFailure, InterruptedException {
     var open = policies.stream().filter(policy -> !specs.containsKey(ObjectKey.of(policy)))
-        .sorted(Comparator.comparing(policy -> Metadata.text(policy, "creationTimestamp"))).toList();
+        .sorted(Comparator.comparing(policy -> policy.metadata().creationTimestampText())).toList();
     Culprits.find(open, trial).forEach((policy, cause) -> {
-      specs.put(ObjectKey.of(policy), policy.path("spec"));
-      reporter.warn("networking.k8s.io/v1", "NetworkPolicy", policy, "FailedToWriteRules",
+      specs.put(ObjectKey.of(policy), policy.spec());
+      reporter.warn(NetworkPolicy.TYPE, policy, "FailedToWriteRules",
           "The policy isolates its pods on this node, but allows no traffic: " + cause);
     });
   }
@@ -56,22 +55,23 @@ final class RefusedPolicies {
     return any;
   }
 
-  private static ObjectNode closed(ObjectNode policy) {
-    var closed = policy.objectNode();
-    closed.set("metadata", policy.path("metadata"));
-    var spec = closed.putObject("spec");
-    var selector = policy.path("spec").path("podSelector");
-    spec.set("podSelector", isReadable(selector) ? selector : policy.objectNode());
-    var types = spec.putArray("policyTypes");
-    Stream.of(Direction.values()).filter(direction -> direction.isMeant(policy)).map(Direction::type)
-        .forEach(types::add);
+  private static NetworkPolicy closed(NetworkPolicy policy) {
+    var closed = NetworkPolicy.empty().setMetadata(policy.metadata());
+    var spec = closed.editSpec();
+    if (hasReadableSelector(policy)) {
+      spec.setPodSelector(policy.spec().podSelector());
+    } else {
+      spec.editPodSelector(); // selects all pods
+    }
+    spec.setPolicyTypes(
+        Stream.of(Direction.values()).filter(direction -> direction.isMeant(policy)).map(Direction::type).toList());
     return closed;
   }
 
   /** If it is not, the policy may mean any pod of its namespace. */
-  private static boolean isReadable(JsonNode selector) {
+  private static boolean hasReadableSelector(NetworkPolicy policy) {
     try {
-      var _ = LabelSelector.of(selector);
+      var _ = LabelSelector.of(policy.spec().podSelector());
       return true;
     } catch (RuntimeException unreadable) {
       return false;

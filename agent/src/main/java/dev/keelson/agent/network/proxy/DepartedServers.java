@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.proxy;
 
-import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.base.GoDialer;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -27,7 +27,7 @@ final class DepartedServers implements AutoCloseable {
 
   private final Duration grace;
   private final Conntrack conntrack;
-  private final Map<Endpoint, Thread> waiting = new HashMap<>();
+  private final Map<ProxyEndpoint, Thread> waiting = new HashMap<>();
 
   /** Deletes the entries that these arguments select. */
   interface Conntrack {
@@ -50,7 +50,7 @@ final class DepartedServers implements AutoCloseable {
     }
   }
 
-  private void disconnect(PortPlan plan, Endpoint server) {
+  private void disconnect(PortPlan plan, ProxyEndpoint server) {
     try {
       Thread.sleep(isUp(server) ? grace : Duration.ZERO); // also notices an interrupt of the probe
       for (var flow : StaleFlows.to(plan, server)) {
@@ -62,7 +62,7 @@ final class DepartedServers implements AutoCloseable {
   }
 
   /** Whether its kernel responds, which does not depend on the load. */
-  private static boolean isUp(Endpoint server) {
+  private static boolean isUp(ProxyEndpoint server) {
     try (var _ = GoDialer.connect(server.address(), server.port(), PROBE_MAX)) {
       return true;
     } catch (IOException failed) {

@@ -3,7 +3,7 @@ package dev.keelson.agent.network.proxy;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,7 @@ public final class EarlyDnsRedirect {
         add chain %1$s keelson-reserved output { type nat hook output priority -120; }
         add rule %1$s keelson-reserved prerouting %1$s daddr %2$s meta l4proto { tcp, udp } th dport 53 dnat to %3$s
         add rule %1$s keelson-reserved output %1$s daddr %2$s meta l4proto { tcp, udp } th dport 53 dnat to %3$s
-        """.formatted(Family.of(address).ip(), address, new Endpoint(address, server.getPort(), true));
+        """.formatted(Family.of(address).ip(), address, new ProxyEndpoint(address, server.getPort(), true));
     try {
       tools.feed(script, "nft", "-f", "-");
     } catch (ToolFailure refused) {

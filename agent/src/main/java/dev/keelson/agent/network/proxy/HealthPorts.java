@@ -1,8 +1,10 @@
 package dev.keelson.agent.network.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,18 +50,18 @@ public final class HealthPorts implements AutoCloseable {
     }
   }
 
-  private static int port(JsonNode service) {
-    var spec = service.path("spec");
-    return spec.path("type").asText("").equals("LoadBalancer")
-        && spec.path("externalTrafficPolicy").asText("").equals("Local")
-        ? spec.path("healthCheckNodePort").asInt(0) : 0;
+  private static int port(Service service) {
+    var spec = service.spec();
+    return spec.type() == ServiceType.LOAD_BALANCER
+        && spec.externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL
+        ? spec.healthCheckNodePort() : 0;
   }
 
   private HealthPort.Answer answer(ObjectKey key) {
-    long here = services.slices(key).stream().flatMap(slice -> slice.path("endpoints").valueStream())
-        .filter(endpoint -> endpoint.path("nodeName").asText("").equals(node)
-            && endpoint.path("conditions").path("ready").asBoolean(true))
-        .map(endpoint -> endpoint.path("addresses").path(0).asText()).distinct().count();
+    long here = services.slices(key).stream().flatMap(slice -> slice.endpoints().stream())
+        .filter(endpoint -> endpoint.nodeName().orElse("").equals(node)
+            && endpoint.conditions().ready().orElse(true))
+        .map(endpoint -> endpoint.addresses().stream().findFirst()).distinct().count();
     boolean works = healthy.getAsBoolean();
     return HealthPort.Answer.json(here > 0 && works, "X-Load-Balancing-Endpoint-Weight: " + here + "\r\n", """
         {

@@ -2,8 +2,9 @@ package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.metrics.Family;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,10 +26,10 @@ public final class ProxyListeners implements AutoCloseable {
 
   /** Opens the ports as soon as the node is known. */
   public static ProxyListeners start(String nodeName, ProxySettings.Mode mode, ServiceProxy proxy,
-      ServiceBook services, Informer nodes, InstantSource clock, Supplier<List<Family>> metrics) {
+      ServiceBook services, TypedInformer<Node> nodes, InstantSource clock, Supplier<List<Family>> metrics) {
     var key = ObjectKey.of(nodeName);
     var listeners = new ProxyListeners(() -> new Ports(HealthPorts.start(nodeName, services, proxy::isHealthy),
-        ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.indexer().get(key), clock, metrics)));
+        ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.lister().get(key), clock, metrics)));
     listeners.silence = nodes.listen((_, after) -> after.filter(node -> ObjectKey.of(node).equals(key))
         .ifPresent(node -> listeners.set(ClusterNetwork.of(node).serviceProxy())));
     return listeners;

@@ -1,8 +1,8 @@
 package dev.keelson.agent.network.proxy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.metrics.Timer;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.serving.metrics.Family;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,17 +41,16 @@ final class ProxyMetrics {
   }
 
   /** A change from before the agent's start would measure how long the agent was down, and is left out. */
-  void sliceChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    after.filter(slice -> !slice.at("/metadata/labels").has("service.kubernetes.io/headless"))
+  void sliceChanged(Optional<EndpointSlice> before, Optional<EndpointSlice> after) {
+    after.filter(slice -> !slice.metadata().labels().containsKey("service.kubernetes.io/headless"))
         .flatMap(ProxyMetrics::triggerTime)
         .filter(time -> time.isAfter(startedAt) && !before.flatMap(ProxyMetrics::triggerTime).equals(Optional.of(time)))
         .ifPresent(waiting::offer);
   }
 
-  private static Optional<Instant> triggerTime(ObjectNode slice) {
+  private static Optional<Instant> triggerTime(EndpointSlice slice) {
     try {
-      return Optional.ofNullable(slice.at("/metadata/annotations").get(TRIGGER_TIME))
-          .map(text -> Instant.parse(text.asText()));
+      return slice.metadata().annotations().find(TRIGGER_TIME).map(Instant::parse);
     } catch (DateTimeParseException _) {
       return Optional.empty();
     }

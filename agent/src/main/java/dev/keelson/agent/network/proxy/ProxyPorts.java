@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Registry;
 import java.net.InetAddress;
@@ -34,12 +33,12 @@ public final class ProxyPorts implements AutoCloseable {
 
   private final ProxySettings.Mode mode;
   private final BooleanSupplier healthy;
-  private final Supplier<Optional<? extends JsonNode>> node;
+  private final Supplier<Optional<Node>> node;
   private final InstantSource clock;
   private final Supplier<List<Family>> metrics;
   private final List<HealthPort> open = new ArrayList<>();
 
-  ProxyPorts(ProxySettings.Mode mode, BooleanSupplier healthy, Supplier<Optional<? extends JsonNode>> node,
+  ProxyPorts(ProxySettings.Mode mode, BooleanSupplier healthy, Supplier<Optional<Node>> node,
       InstantSource clock, Supplier<List<Family>> metrics) {
     this.metrics = metrics;
     this.mode = mode;
@@ -55,7 +54,7 @@ public final class ProxyPorts implements AutoCloseable {
    * @param node as the API has it
    */
   public static ProxyPorts open(ProxySettings.Mode mode, BooleanSupplier healthy,
-      Supplier<Optional<? extends JsonNode>> node, InstantSource clock, Supplier<List<Family>> metrics) {
+      Supplier<Optional<Node>> node, InstantSource clock, Supplier<List<Family>> metrics) {
     var ports = new ProxyPorts(mode, healthy, node, clock, metrics);
     ports.open.add(HealthPort.open(HEALTH, ports::health));
     ports.open.add(HealthPort.open(STATUS, ports::status));
@@ -79,10 +78,9 @@ public final class ProxyPorts implements AutoCloseable {
         well, "", "{\"lastUpdated\": \"%s\",\"currentTime\": \"%s\"%s}".formatted(now, now, more));
   }
 
-  private static boolean stays(JsonNode node) {
-    return !Metadata.isDeleting(node)
-        && node.path("spec").path("taints").valueStream()
-            .noneMatch(taint -> taint.path("key").asText().equals(LEAVING));
+  private static boolean stays(Node node) {
+    return !node.isDeleting()
+        && node.spec().taints().stream().noneMatch(taint -> taint.key().equals(LEAVING));
   }
 
   HealthPort.Answer status(String path) {

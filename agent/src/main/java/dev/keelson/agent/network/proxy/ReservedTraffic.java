@@ -7,10 +7,10 @@ import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.Tables;
 import dev.keelson.agent.network.proxy.nftables.Frame;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.NodeAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.agent.network.proxy.plan.SystemPorts;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.net.InetAddress;
@@ -159,7 +159,7 @@ final class ReservedTraffic {
   private static Stream<String> shareDns(RuleInputs inputs, Family family, InetSocketAddress server) {
     var nodes = inputs.nodes().agentPorts().keySet().stream().filter(address -> Family.of(address) == family)
         .map(InetAddress::getHostAddress).sorted().toList();
-    var endpoint = new Endpoint(server.getAddress().getHostAddress(), server.getPort(), true);
+    var endpoint = new ProxyEndpoint(server.getAddress().getHostAddress(), server.getPort(), true);
     return Stream.of(nodes, inputs.place().podNetworks(family)).filter(clients -> !clients.isEmpty())
         .map(clients -> "%s saddr { %s } meta l4proto { tcp, udp } th dport %d dnat to %s"
             .formatted(family.ip(), String.join(", ", clients), server.getPort(), endpoint));
@@ -173,7 +173,7 @@ final class ReservedTraffic {
     dns.ifPresent(server -> {
       var address = server.getAddress().getHostAddress();
       rules.add("%s %s meta l4proto { tcp, udp } th dport %d dnat to %s".formatted(
-          destination, address, DNS_PORT, new Endpoint(address, server.getPort(), true)));
+          destination, address, DNS_PORT, new ProxyEndpoint(address, server.getPort(), true)));
     });
     rules.add("jump share-dns");
     rules.add(destination + " @addresses dnat to " + destination);

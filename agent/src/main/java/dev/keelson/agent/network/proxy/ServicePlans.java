@@ -1,7 +1,5 @@
 package dev.keelson.agent.network.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
@@ -9,6 +7,7 @@ import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,7 +41,7 @@ final class ServicePlans {
   private boolean written;
 
   /** The plans of a service with all addresses that it claims, or the reason why it has none. */
-  private record Draft(JsonNode service, List<PortPlan> plans, Optional<String> failure) {}
+  private record Draft(Service service, List<PortPlan> plans, Optional<String> failure) {}
 
   ServicePlans(ServiceBook services, ClusterAddresses addresses, RuleReporter reporter) {
     this.services = services;
@@ -88,8 +87,8 @@ final class ServicePlans {
     }
   }
 
-  private JsonNode service(ObjectKey key) {
-    return services.service(key).<JsonNode>map(found -> found).orElse(MissingNode.getInstance());
+  private Service service(ObjectKey key) {
+    return services.service(key).orElse(Service.ABSENT);
   }
 
   private void adopt(ObjectKey key, Draft draft) {
@@ -130,7 +129,7 @@ final class ServicePlans {
 
   private void warn(ObjectKey key, String reason, String message) {
     services.service(key).filter(_ -> !message.equals(warnings.put(key, message)))
-        .ifPresent(service -> reporter.warn("v1", "Service", service, reason, message));
+        .ifPresent(service -> reporter.warn(Service.TYPE, service, reason, message));
   }
 
   private void replace(ObjectKey key, List<PortPlan> wanted) {

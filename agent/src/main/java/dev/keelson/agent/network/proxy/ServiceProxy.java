@@ -1,9 +1,9 @@
 package dev.keelson.agent.network.proxy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.agent.network.firewall.Culprits;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.RuleReporter;
@@ -14,8 +14,12 @@ import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -56,7 +60,7 @@ public final class ServiceProxy implements AutoCloseable {
   private final ServicePlans plans;
   private final ReservedTraffic reserved;
   private final String nodeName;
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
   private final RuleReporter reporter;
   private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
   private final RuleSync rounds;
@@ -68,7 +72,7 @@ public final class ServiceProxy implements AutoCloseable {
   private final DepartedServers departed = new DepartedServers(DepartedServers.GRACE, this::forget);
   private NodeAddresses nodeAddresses = NodeAddresses.NONE;
 
-  private ServiceProxy(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
+  private ServiceProxy(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes, InstantSource clock,
       RuleReporter reporter) {
     this.nodeName = settings.nodeName();
     this.nodes = nodes;
@@ -92,13 +96,13 @@ public final class ServiceProxy implements AutoCloseable {
    *
    * @param services closed by the caller, as are the nodes
    */
-  public static ServiceProxy start(ProxySettings settings, ServiceBook services, Informer nodes, InstantSource clock,
-      RuleReporter reporter) {
+  public static ServiceProxy start(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes,
+      InstantSource clock, RuleReporter reporter) {
     var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
     proxy.silences.add(services.listenToSlices(proxy.metrics::sliceChanged));
     proxy.silences.add(services.listen(proxy::note));
     proxy.silences.add(nodes.listen((_, after) -> after
-        .filter(node -> ObjectKey.of(node).name().equals(settings.nodeName())).ifPresent(proxy::follow)));
+        .filter(node -> node.name().equals(settings.nodeName())).ifPresent(proxy::follow)));
     proxy.silences.add(nodes.listen((before, after) -> {
       if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
         proxy.nodesChanged.set(true);
@@ -115,7 +119,7 @@ public final class ServiceProxy implements AutoCloseable {
   }
 
   /** A Node changes every few seconds, but its location rarely does. */
-  private void follow(ObjectNode node) {
+  private void follow(Node node) {
     var cluster = ClusterNetwork.of(node);
     boolean proxySwitched = enabled.getAndSet(cluster.serviceProxy()) != cluster.serviceProxy();
     boolean dnsSwitched = servesDns.getAndSet(cluster.dns()) != cluster.dns();
@@ -137,7 +141,7 @@ public final class ServiceProxy implements AutoCloseable {
         return;
       }
       if (nodesChanged.getAndSet(false)) {
-        nodeAddresses = NodeAddresses.of(nodes.indexer().all(), nodeName);
+        nodeAddresses = NodeAddresses.of(nodes.lister().all(), nodeName);
         addresses.put(nodeAddresses).forEach(plans::note);
       }
       boolean on = enabled.get();
@@ -279,14 +283,14 @@ public final class ServiceProxy implements AutoCloseable {
   }
 
   /** Records an event if a host port of this pod gets no traffic because the node needs the port. Any thread. */
-  public void checkHostPorts(ObjectNode pod) {
-    var spec = pod.path("spec");
-    var ports = Stream.of("initContainers", "containers").flatMap(kind -> spec.path(kind).valueStream())
-        .flatMap(container -> container.path("ports").valueStream()).filter(port -> port.has("hostPort")).toList();
-    if (!ports.isEmpty() && !spec.path("hostNetwork").asBoolean(false)) {
+  public void checkHostPorts(Pod pod) {
+    var spec = pod.spec();
+    var ports = Containers.withResources(spec).stream()
+        .flatMap(container -> container.ports().stream()).filter(ContainerPort::hasHostPort).toList();
+    if (!ports.isEmpty() && !spec.hostNetwork()) {
       var _ = ready.thenRun(() -> ports.stream()
-          .filter(port -> reserved.isReserved(port.path("protocol").asText("TCP"), port.path("hostPort").asInt()))
-          .forEach(port -> reporter.warn("v1", "Pod", pod, "HostPortReserved", "Host port " + port.path("hostPort")
+          .filter(port -> reserved.isReserved(Protocols.orDefault(port.protocolText()), port.hostPort()))
+          .forEach(port -> reporter.warn(Pod.TYPE, pod, "HostPortReserved", "Host port " + port.hostPort()
               + " is not forwarded to the pod, because the node needs it; choose another port")));
     }
   }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class StaleFlows {
     before.stream().filter(StaleFlows::isDatagrams).forEach(plan -> then.put(Key.of(plan), plan));
     var stale = new ArrayList<List<String>>();
     then.forEach((key, plan) -> {
-      var left = now.containsKey(key) ? endpoints(now.get(key)) : Set.<Endpoint>of();
+      var left = now.containsKey(key) ? endpoints(now.get(key)) : Set.<ProxyEndpoint>of();
       endpoints(plan).stream().filter(endpoint -> !left.contains(endpoint))
           .forEach(endpoint -> stale.addAll(to(plan, endpoint)));
     });
@@ -56,7 +56,7 @@ final class StaleFlows {
   }
 
   /** The flows of a port that lead to this endpoint. */
-  static List<List<String>> to(PortPlan plan, Endpoint endpoint) {
+  static List<List<String>> to(PortPlan plan, ProxyEndpoint endpoint) {
     return flows(plan, List.of("--dst-nat", endpoint.address()));
   }
 
@@ -65,7 +65,7 @@ final class StaleFlows {
   }
 
   /** Hints and terminating endpoints affect new connections only, so existing UDP flows keep their endpoint as well. */
-  private static Set<Endpoint> endpoints(PortPlan plan) {
+  private static Set<ProxyEndpoint> endpoints(PortPlan plan) {
     return new HashSet<>(plan.answering());
   }
 

@@ -1,15 +1,12 @@
 package dev.keelson.agent.network.service;
 
-import static dev.keelson.orchestrator.client.ResourceTypes.ENDPOINT_SLICES;
-import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.client.informer.Listener;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.ObjectListener;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,15 +20,15 @@ import java.util.random.RandomGenerator;
 public final class ServiceBook implements AutoCloseable {
   private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
-  private final Informer services;
-  private final Informer slices;
-  private final Map<ObjectKey, Map<ObjectKey, ObjectNode>> slicesOf = new ConcurrentHashMap<>();
+  private final TypedInformer<Service> services;
+  private final TypedInformer<EndpointSlice> slices;
+  private final Map<ObjectKey, Map<ObjectKey, EndpointSlice>> slicesOf = new ConcurrentHashMap<>();
   private final List<Consumer<ObjectKey>> listeners = new CopyOnWriteArrayList<>();
-  private final List<Listener> sliceListeners = new CopyOnWriteArrayList<>();
+  private final List<ObjectListener<EndpointSlice>> sliceListeners = new CopyOnWriteArrayList<>();
 
   private ServiceBook(ApiClient client, RandomGenerator random) {
-    services = Informer.start(client, SERVICES, Selection.ALL, random);
-    slices = Informer.start(client, ENDPOINT_SLICES, Selection.ALL, random);
+    services = TypedInformer.start(client, Service.TYPE, Selection.ALL, random);
+    slices = TypedInformer.start(client, EndpointSlice.TYPE, Selection.ALL, random);
   }
 
   /** Of a client that may list and watch both. */
@@ -53,27 +50,27 @@ public final class ServiceBook implements AutoCloseable {
    */
   public Runnable listen(Consumer<ObjectKey> listener) {
     listeners.add(listener);
-    services.indexer().all().forEach(service -> listener.accept(ObjectKey.of(service)));
+    services.lister().all().forEach(service -> listener.accept(ObjectKey.of(service)));
     return () -> listeners.remove(listener);
   }
 
   /** Calls the listener for each later change of a slice, just before the listeners of its service. */
-  public Runnable listenToSlices(Listener listener) {
+  public Runnable listenToSlices(ObjectListener<EndpointSlice> listener) {
     sliceListeners.add(listener);
     return () -> sliceListeners.remove(listener);
   }
 
-  public Optional<ObjectNode> service(ObjectKey key) {
-    return services.indexer().get(key);
+  public Optional<Service> service(ObjectKey key) {
+    return services.lister().get(key);
   }
 
   /** In the order of their names, so that equal slices are equal lists. */
-  public List<ObjectNode> slices(ObjectKey service) {
+  public List<EndpointSlice> slices(ObjectKey service) {
     return slicesOf.getOrDefault(service, Map.of()).entrySet().stream()
         .sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList();
   }
 
-  private void note(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  private void note(Optional<EndpointSlice> before, Optional<EndpointSlice> after) {
     var owner = after.map(ServiceBook::serviceOf);
     // One that stays is replaced in one step, or the service would have no endpoints for a moment.
     before.filter(slice -> !owner.equals(Optional.of(serviceOf(slice)))).ifPresent(slice ->
@@ -93,9 +90,8 @@ public final class ServiceBook implements AutoCloseable {
     listeners.forEach(listener -> listener.accept(service));
   }
 
-  private static ObjectKey serviceOf(ObjectNode slice) {
-    return new ObjectKey(
-        Metadata.namespace(slice), slice.path("metadata").path("labels").path(SERVICE_NAME).asText(""));
+  private static ObjectKey serviceOf(EndpointSlice slice) {
+    return new ObjectKey(slice.namespace(), slice.label(SERVICE_NAME));
   }
 
   @Override

@@ -1,19 +1,19 @@
 package dev.keelson.agent.node.join;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequestStatus;
+import dev.keelson.orchestrator.types.certificates.v1.KeyUsage;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +39,15 @@ final class CertificateRequester {
   /** Requests the node's client certificate. */
   Identity identity(String nodeName) throws IOException, InterruptedException {
     var application = NodeCredentials.apply(nodeName);
-    var key = create("node-csr-", application.pem(), "kubernetes.io/kube-apiserver-client-kubelet", "client auth");
+    var key = create("node-csr-", application.pem(), "kubernetes.io/kube-apiserver-client-kubelet",
+        KeyUsage.CLIENT_AUTH);
     return await(key, application, PAUSES, WAIT_MAX);
   }
 
   /** Requests the node's serving certificate for these names. */
   Identity serving(String nodeName, ServingNames names, Duration limit) throws IOException, InterruptedException {
     var application = NodeCredentials.apply(nodeName, names);
-    var key = create("csr-", application.pem(), "kubernetes.io/kubelet-serving", "server auth");
+    var key = create("csr-", application.pem(), "kubernetes.io/kubelet-serving", KeyUsage.SERVER_AUTH);
     LOG.info("Requested a serving certificate: CertificateSigningRequest {}", key.name());
     return await(key, application, SERVING_PAUSES, limit);
   }
@@ -56,10 +57,10 @@ final class CertificateRequester {
     var end = clock.instant().plus(limit);
     for (int attempt = 1; clock.instant().isBefore(end); attempt++) {
       Thread.sleep(pauses.after(attempt));
-      var status = client.get(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key).path("status");
-      var certificate = status.path("certificate").asText("");
-      if (!certificate.isEmpty()) {
-        return application.granted(NodeCredentials.chain(Base64.getDecoder().decode(certificate), key.name()));
+      var status = client.get(CertificateSigningRequest.TYPE, key).status();
+      var certificate = status.certificate();
+      if (certificate.length > 0) {
+        return application.granted(NodeCredentials.chain(certificate, key.name()));
       }
       refuse(key, status);
     }
@@ -67,23 +68,21 @@ final class CertificateRequester {
         + limit.toMinutes() + " minutes; to approve it, run: kubectl certificate approve " + key.name());
   }
 
-  private static void refuse(ObjectKey key, JsonNode status) throws IOException {
-    for (var condition : status.path("conditions")) {
-      var type = condition.path("type").asText();
+  private static void refuse(ObjectKey key, CertificateSigningRequestStatus status) throws IOException {
+    for (var condition : status.conditions()) {
+      var type = condition.type();
       if (type.equals("Denied") || type.equals("Failed")) {
         throw new IOException("the certificate request " + key.name() + " was refused: "
-            + condition.path("message").asText(condition.path("reason").asText()));
+            + (condition.hasMessage() ? condition.message() : condition.reason()));
       }
     }
   }
 
-  private ObjectKey create(String prefix, String pem, String signer, String usage) {
-    var request = JsonNodeFactory.instance.objectNode();
-    request.putObject("metadata").put("generateName", prefix);
-    var spec = request.putObject("spec")
-        .put("request", Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)))
-        .put("signerName", signer);
-    spec.putArray("usages").add("digital signature").add(usage);
-    return ObjectKey.of(client.create(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, "", request));
+  private ObjectKey create(String prefix, String pem, String signer, KeyUsage usage) {
+    var request = CertificateSigningRequest.empty();
+    request.editMetadata().setGenerateName(prefix);
+    request.editSpec().setRequest(pem.getBytes(StandardCharsets.US_ASCII)).setSignerName(signer)
+        .setUsages(List.of(KeyUsage.DIGITAL_SIGNATURE, usage));
+    return ObjectKey.of(client.create(CertificateSigningRequest.TYPE, "", request));
   }
 }

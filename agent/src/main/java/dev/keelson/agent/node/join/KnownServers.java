@@ -2,12 +2,11 @@ package dev.keelson.agent.node.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.LearnedServers;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -103,8 +102,8 @@ public final class KnownServers {
   }
 
   /** Takes the endpoint slices of the service {@code kubernetes}. Without any endpoint, nothing is forgotten. */
-  public synchronized void update(Collection<ObjectNode> slices) {
-    var now = slices.stream().filter(slice -> Metadata.name(slice).equals("kubernetes"))
+  public synchronized void update(Collection<EndpointSlice> slices) {
+    var now = slices.stream().filter(slice -> slice.name().equals("kubernetes"))
         .flatMap(KnownServers::endpoints).distinct().sorted().limit(SERVERS_MAX).toList();
     if (cluster.isEmpty() || now.isEmpty() || now.equals(present)) {
       return;
@@ -137,10 +136,11 @@ public final class KnownServers {
     }
   }
 
-  private static Stream<String> endpoints(JsonNode slice) {
-    int port = slice.at("/ports/0/port").asInt(0);
-    return slice.path("endpoints").valueStream().filter(_ -> port > 0)
-        .flatMap(endpoint -> IpSyntax.parse(endpoint.at("/addresses/0").asText()).stream()).map(IpSyntax::text)
+  private static Stream<String> endpoints(EndpointSlice slice) {
+    int port = slice.ports().isEmpty() ? 0 : slice.ports().getFirst().port().orElse(0);
+    return slice.endpoints().stream().filter(_ -> port > 0)
+        .flatMap(endpoint -> endpoint.addresses().stream().limit(1))
+        .flatMap(address -> IpSyntax.parse(address).stream()).map(IpSyntax::text)
         .map(address -> "https://" + (IpSyntax.isV6(address) ? "[" + address + "]" : address) + ":" + port);
   }
 

@@ -1,15 +1,13 @@
 package dev.keelson.agent.node.join;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.pki.NodeRotation;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +53,7 @@ public final class RotationFollower implements AutoCloseable {
   }
 
   /** Takes each version of any Node. */
-  public void nodeChanged(ObjectNode object) {
+  public void nodeChanged(Node object) {
     var now = new Annotations(rotation.wanted(object), rotation.used(object));
     if (ObjectKey.of(object).equals(node) && !now.equals(annotations)) {
       annotations = now;
@@ -83,9 +81,9 @@ public final class RotationFollower implements AutoCloseable {
     try {
       var used = adoption.adopt(now.wanted());
       if (used.isPresent() && !used.get().equals(now.used())) {
-        var patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/metadata/annotations").put(rotation.usedAnnotation(), used.get());
-        client.patch(ResourceTypes.NODES, node, Patch.merge(patch));
+        var patch = Node.empty();
+        patch.editMetadata().editAnnotations().put(rotation.usedAnnotation(), used.get());
+        client.patch(Node.TYPE, node, Patch.merge(patch));
         LOG.info("Followed the cluster's key rotation: {}={}", rotation.usedAnnotation(), used.get());
       }
       return used.isPresent();

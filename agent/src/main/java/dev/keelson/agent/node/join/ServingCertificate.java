@@ -1,18 +1,17 @@
 package dev.keelson.agent.node.join;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.authentication.v1.SelfSubjectReview;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
@@ -39,8 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServingCertificate implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServingCertificate.class);
-  private static final ResourceType OWN_USER =
-      new ResourceType("authentication.k8s.io", "v1", "selfsubjectreviews", "SelfSubjectReview");
   /** As for kubelet, which creates a new one at every start. */
   private static final Duration SELF_SIGNED_LIFETIME = Duration.ofDays(365);
   private static final Duration PERIOD = Duration.ofHours(1);
@@ -194,16 +191,20 @@ public final class ServingCertificate implements AutoCloseable {
     return switch (settings.requests()) {
       case NEVER -> false;
       case ALWAYS -> true;
-      case AS_NODE_USER -> client.create(OWN_USER, "", JsonNodeFactory.instance.objectNode())
-          .at("/status/userInfo/username").asText().equals(Names.NODE_PREFIX + settings.nodeName());
+      case AS_NODE_USER -> client.create(SelfSubjectReview.TYPE, "", SelfSubjectReview.empty())
+          .status().userInfo().username().equals(Names.NODE_PREFIX + settings.nodeName());
     };
   }
 
   private void annotate() {
-    var body = JsonNodeFactory.instance.objectNode();
-    body.putObject("metadata").putObject("annotations")
-        .put(NodeCredentials.VERIFIABLE, signed.filter(this::isVerifiable).isPresent() ? "true" : null);
-    client.patch(ResourceTypes.NODES, ObjectKey.of(settings.nodeName()), Patch.merge(body));
+    var body = Node.empty();
+    var annotations = body.editMetadata().editAnnotations();
+    if (signed.filter(this::isVerifiable).isPresent()) {
+      annotations.put(NodeCredentials.VERIFIABLE, "true");
+    } else {
+      annotations.putNull(NodeCredentials.VERIFIABLE);
+    }
+    client.patch(Node.TYPE, ObjectKey.of(settings.nodeName()), Patch.merge(body));
   }
 
   private static Instant expiry(Identity identity) {

@@ -1,12 +1,11 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,20 +33,20 @@ public final class Environment {
   }
 
   /** The variables of a container, without those of its image. */
-  public Map<String, String> of(ObjectNode pod, JsonNode container, Addresses addresses, EnvFile.Reader files)
+  public Map<String, String> of(Pod pod, Container container, Addresses addresses, EnvFile.Reader files)
       throws ConfigFailure, InterruptedException {
     var variables = new Variables(pod, container, addresses, objects, allocatable,
-        new KeyReferences(Metadata.namespace(pod), container, objects, files));
+        new KeyReferences(pod.namespace(), container, objects, files));
     try {
       var all = new LinkedHashMap<>(ServiceLinks.of(known(pod)));
       var budget = new TextBudget();
-      for (var item : container.path("envFrom")) {
+      for (var item : container.envFrom()) {
         variables.importInto(all, item, budget);
       }
-      for (var item : container.path("env")) {
+      for (var item : container.env()) {
         var value = variables.value(item, all);
         if (value.isPresent()) {
-          all.put(item.path("name").asText(), budget.take(value.get()));
+          all.put(item.name(), budget.take(value.get()));
         }
       }
       return all;
@@ -57,11 +56,11 @@ public final class Environment {
   }
 
   /** A command or its arguments, with the values of variables in them. */
-  public static List<String> expand(JsonNode texts, Map<String, String> environment) throws ConfigFailure {
+  public static List<String> expand(List<String> texts, Map<String, String> environment) throws ConfigFailure {
     var expanded = new ArrayList<String>();
     var budget = new TextBudget();
     for (var text : texts) {
-      expanded.add(budget.take(Expansion.expand(text.asText(), environment)));
+      expanded.add(budget.take(Expansion.expand(text, environment)));
     }
     return expanded;
   }
@@ -70,31 +69,31 @@ public final class Environment {
    * The command of a probe. As in kubelet, only {@code env} counts, as it is written: a variable with {@code valueFrom}
    * is empty, so that no Secret gets into an event.
    */
-  public static List<String> expandAsWritten(JsonNode texts, JsonNode container) throws ConfigFailure {
+  public static List<String> expandAsWritten(List<String> texts, Container container) throws ConfigFailure {
     var written = new LinkedHashMap<String, String>();
-    container.path("env").forEach(item -> written.put(item.path("name").asText(), item.path("value").asText("")));
+    container.env().forEach(item -> written.put(item.name(), item.value()));
     return expand(texts, written);
   }
 
   /** A static pod may be what the API is served by: it does not wait for it. */
-  private List<ObjectNode> known(ObjectNode pod) throws InterruptedException {
+  private List<Service> known(Pod pod) throws InterruptedException {
     try {
       return services(pod);
     } catch (Unreachable | Refusal failed) {
       if (ReferencedObjects.isOutage(failed)
-          && pod.path("metadata").path("annotations").has("kubernetes.io/config.source")) {
+          && pod.metadata().annotations().containsKey("kubernetes.io/config.source")) {
         return List.of();
       }
       throw failed;
     }
   }
 
-  private List<ObjectNode> services(ObjectNode pod) throws InterruptedException {
-    var services = new ArrayList<ObjectNode>();
-    var namespace = Metadata.namespace(pod);
-    boolean linked = pod.path("spec").path("enableServiceLinks").asBoolean(true);
+  private List<Service> services(Pod pod) throws InterruptedException {
+    var services = new ArrayList<Service>();
+    var namespace = pod.namespace();
+    boolean linked = pod.spec().enableServiceLinks().orElse(true);
     if (!linked || !namespace.equals(API_SERVICE.namespace())) {
-      objects.object(ResourceTypes.SERVICES, API_SERVICE).ifPresent(services::add);
+      objects.object(Service.TYPE, API_SERVICE).ifPresent(services::add);
     }
     if (linked) {
       services.addAll(objects.services(namespace));

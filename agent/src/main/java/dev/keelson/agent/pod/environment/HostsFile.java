@@ -1,7 +1,6 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 
 /** Writes the {@code /etc/hosts} of a pod. */
@@ -28,20 +27,18 @@ public final class HostsFile {
    * @param domain of the cluster
    * @param nodeHosts the node's own file, which pods on its network see
    */
-  public static String text(ObjectNode pod, List<String> podAddresses, String domain, String nodeHosts) {
-    boolean ofNode = pod.path("spec").path("hostNetwork").asBoolean(false);
+  public static String text(Pod pod, List<String> podAddresses, String domain, String nodeHosts) {
+    boolean ofNode = pod.spec().hostNetwork();
     var text = new StringBuilder(ofNode ? OF_NODE + nodeHosts : OWN);
     if (!ofNode) {
       var full = HostName.full(pod, domain);
       podAddresses.forEach(address -> text.append(address).append('\t').append(full.isEmpty() ? "" : full + "\t")
           .append(HostName.ofItsOwn(pod)).append('\n'));
     }
-    var aliases = pod.path("spec").path("hostAliases");
+    var aliases = pod.spec().hostAliases();
     text.append(aliases.isEmpty() ? "" : ALIASES);
     for (var alias : aliases) {
-      var names = new ArrayList<String>();
-      alias.path("hostnames").forEach(name -> names.add(name.asText()));
-      text.append(alias.path("ip").asText()).append('\t').append(String.join("\t", names)).append('\n');
+      text.append(alias.ip()).append('\t').append(String.join("\t", alias.hostnames())).append('\n');
     }
     return text.toString();
   }

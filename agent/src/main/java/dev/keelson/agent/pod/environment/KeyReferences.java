@@ -1,7 +1,8 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.FileKeySelector;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +15,6 @@ import java.util.Set;
  * may name the same one, so each is read once, and only the selected values are kept.
  */
 final class KeyReferences {
-  static final String FILE_FIELD = "fileKeyRef";
   /** Links give one file any number of paths. */
   private static final int FILE_BYTES_MAX = 16 << 20;
 
@@ -27,39 +27,47 @@ final class KeyReferences {
   private final TextBudget kept = new TextBudget();
   private long fileBytes;
 
-  /** A file or an object. */
-  private record Origin(String field, String name, String volume, String path) {
-    static Origin of(String field, JsonNode reference) {
-      return new Origin(field, reference.path("name").asText(), reference.path("volumeName").asText(),
-          reference.path("path").asText());
+  /** An object, or a file in the volume {@code name}. */
+  private record Origin(String kind, String name, String path) {
+    static Origin of(FileKeySelector reference) {
+      return new Origin("File", reference.volumeName(), reference.path());
+    }
+
+    static Origin of(Source.Selector reference) {
+      return new Origin(reference.source().kind(), reference.name(), "");
     }
   }
 
-  KeyReferences(String namespace, JsonNode container, ReferencedObjects objects, EnvFile.Reader files) {
+  KeyReferences(String namespace, Container container, ReferencedObjects objects, EnvFile.Reader files) {
     this.namespace = namespace;
     this.objects = objects;
     this.files = files;
-    for (var item : container.path("env")) {
-      for (var from : item.path("valueFrom").properties()) {
-        selected.computeIfAbsent(Origin.of(from.getKey(), from.getValue()), _ -> new HashSet<>())
-            .add(from.getValue().path("key").asText());
+    for (var item : container.env()) {
+      var from = item.valueFrom();
+      from.fileKeyRef().toOptional().ifPresent(reference -> addKey(Origin.of(reference), reference.key()));
+      for (var source : Source.values()) {
+        source.in(from).ifPresent(reference -> addKey(Origin.of(reference), reference.key()));
       }
     }
   }
 
+  private void addKey(Origin origin, String key) {
+    selected.computeIfAbsent(origin, _ -> new HashSet<>()).add(key);
+  }
+
   /** Empty if the value is optional and missing. */
-  Optional<String> fromFile(JsonNode reference) throws ConfigFailure, InterruptedException {
-    var origin = Origin.of(FILE_FIELD, reference);
-    var file = "file \"" + origin.path() + "\" of volume \"" + origin.volume() + "\"";
+  Optional<String> fromFile(FileKeySelector reference) throws ConfigFailure, InterruptedException {
+    var origin = Origin.of(reference);
+    var file = "file \"" + origin.path() + "\" of volume \"" + origin.name() + "\"";
     if (!values.containsKey(origin)) {
-      var content = files.read(origin.volume(), origin.path());
+      var content = files.read(origin.name(), origin.path());
       if (content.isPresent()) {
         values.put(origin, parse(file, content.get(), selected.getOrDefault(origin, Set.of())));
       }
     }
-    var key = reference.path("key").asText();
+    var key = reference.key();
     var value = value(origin, key);
-    if (value.isEmpty() && !isOptional(reference)) {
+    if (value.isEmpty() && !reference.optional().orElse(false)) {
       throw new ConfigFailure("environment variable key \"" + key + "\" not found in " + file
           + (values.containsKey(origin) ? "" : ": the file does not exist"));
     }
@@ -80,17 +88,18 @@ final class KeyReferences {
   }
 
   /** Empty if the value is optional and missing. */
-  Optional<String> fromObject(Source source, JsonNode reference) throws ConfigFailure, InterruptedException {
-    var origin = Origin.of(source.field() + "KeyRef", reference);
+  Optional<String> fromObject(Source.Selector reference) throws ConfigFailure, InterruptedException {
+    var source = reference.source();
+    var origin = Origin.of(reference);
     if (!values.containsKey(origin)) {
-      var contents = source.contents(objects, new ObjectKey(namespace, origin.name()), isOptional(reference));
+      var contents = source.contents(objects, new ObjectKey(namespace, origin.name()), reference.optional());
       if (contents.isPresent()) {
         values.put(origin, select(contents.get(), selected.getOrDefault(origin, Set.of())));
       }
     }
-    var key = reference.path("key").asText();
+    var key = reference.key();
     var value = value(origin, key);
-    if (value.isEmpty() && !isOptional(reference)) {
+    if (value.isEmpty() && !reference.optional()) {
       throw new ConfigFailure(
           "couldn't find key " + key + " in " + source.kind() + " " + namespace + "/" + origin.name());
     }
@@ -110,9 +119,5 @@ final class KeyReferences {
 
   private Optional<String> value(Origin origin, String key) {
     return Optional.ofNullable(values.getOrDefault(origin, Map.of()).get(key));
-  }
-
-  static boolean isOptional(JsonNode reference) {
-    return reference.path("optional").asBoolean(false);
   }
 }

@@ -1,8 +1,9 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.DNSPolicy;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodDNSConfig;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,16 +32,16 @@ public final class PodDns {
    * @param node of {@link NodeResolvers#read}
    * @param nodeAddresses their IP families matter if nothing is inherited from the node
    */
-  public static DnsConfig of(ObjectNode pod, String clusterDnsAddress, String domain, Optional<DnsConfig> node,
+  public static DnsConfig of(Pod pod, String clusterDnsAddress, String domain, Optional<DnsConfig> node,
       List<String> nodeAddresses) {
-    var spec = pod.path("spec");
+    var spec = pod.spec();
     var base = switch (policy(spec, clusterDnsAddress)) {
-      case "None" -> DnsConfig.NONE;
-      case "Default" -> node.map(config -> spec.path("hostNetwork").asBoolean(false)
+      case NONE -> DnsConfig.NONE;
+      case DEFAULT -> node.map(config -> spec.hostNetwork()
           ? config : reachable(config, clusterDnsAddress)).orElseGet(() -> localhost(nodeAddresses));
       default -> cluster(pod, clusterDnsAddress, domain, node.orElse(DnsConfig.NONE));
     };
-    return bounded(extended(base, spec.path("dnsConfig")));
+    return bounded(extended(base, spec.dnsConfig()));
   }
 
   /** As with kubelet. Given an empty configuration, the container runtime would copy the node's file. */
@@ -64,36 +65,34 @@ public final class PodDns {
         || IpSyntax.parse(server).filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress()).isPresent();
   }
 
-  private static String policy(JsonNode spec, String clusterDnsAddress) {
-    var policy = spec.path("dnsPolicy").asText("ClusterFirst");
-    boolean ofNode = policy.equals("ClusterFirst") && spec.path("hostNetwork").asBoolean(false);
-    boolean wantsCluster = policy.startsWith("ClusterFirst");
-    return ofNode || (wantsCluster && clusterDnsAddress.isEmpty()) ? "Default" : policy;
+  private static DNSPolicy policy(PodSpec spec, String clusterDnsAddress) {
+    var policy = spec.dnsPolicy().orElse(DNSPolicy.CLUSTER_FIRST);
+    boolean ofNode = policy == DNSPolicy.CLUSTER_FIRST && spec.hostNetwork();
+    boolean wantsCluster = policy == DNSPolicy.CLUSTER_FIRST || policy == DNSPolicy.CLUSTER_FIRST_WITH_HOST_NET;
+    return ofNode || (wantsCluster && clusterDnsAddress.isEmpty()) ? DNSPolicy.DEFAULT : policy;
   }
 
-  private static DnsConfig cluster(ObjectNode pod, String address, String domain, DnsConfig node) {
+  private static DnsConfig cluster(Pod pod, String address, String domain, DnsConfig node) {
     var services = "svc." + domain;
     var searches = Stream.concat(
-        Stream.of(Metadata.namespace(pod) + "." + services, services, domain),
+        Stream.of(pod.namespace() + "." + services, services, domain),
         node.searches().stream());
     return new DnsConfig(List.of(address), searches.distinct().toList(), List.of(NDOTS));
   }
 
-  private static DnsConfig extended(DnsConfig base, JsonNode config) {
+  private static DnsConfig extended(DnsConfig base, PodDNSConfig config) {
     var options = new LinkedHashMap<String, String>();
     base.options().forEach(option -> options.put(option.split(":", 2)[0], option));
-    for (var option : config.path("options")) {
-      var name = option.path("name").asText();
-      options.put(name, option.hasNonNull("value") ? name + ":" + option.path("value").asText() : name);
+    for (var option : config.options()) {
+      var name = option.name();
+      options.put(name, option.value().map(value -> name + ":" + value).orElse(name));
     }
-    return new DnsConfig(joined(base.servers(), config.path("nameservers")),
-        joined(base.searches(), config.path("searches")), List.copyOf(options.values()));
+    return new DnsConfig(joined(base.servers(), config.nameservers()),
+        joined(base.searches(), config.searches()), List.copyOf(options.values()));
   }
 
-  private static List<String> joined(List<String> first, JsonNode more) {
-    var all = new ArrayList<>(first);
-    more.forEach(each -> all.add(each.asText()));
-    return all.stream().distinct().toList();
+  private static List<String> joined(List<String> first, List<String> more) {
+    return Stream.concat(first.stream(), more.stream()).distinct().toList();
   }
 
   private static DnsConfig bounded(DnsConfig config) {

@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,20 +13,20 @@ public final class PodFields {
   private PodFields() {}
 
   /** The value of a field, as its path names it; a label or annotation that is not there is empty. */
-  public static String value(ObjectNode pod, String path, Addresses addresses) throws ConfigFailure {
+  public static String value(Pod pod, String path, Addresses addresses) throws ConfigFailure {
     var subscript = SUBSCRIPT.matcher(path);
     if (subscript.matches()) {
-      return pod.path("metadata").path(subscript.group(1).substring("metadata.".length())).path(subscript.group(2))
-          .asText("");
+      var key = subscript.group(2);
+      return subscript.group(1).equals("metadata.labels") ? pod.label(key) : pod.annotation(key);
     }
     return switch (path) {
-      case "metadata.name", "metadata.namespace", "metadata.uid" ->
-          pod.path("metadata").path(path.substring("metadata.".length())).asText("");
-      case "metadata.labels", "metadata.annotations" ->
-          lines(pod.path("metadata").path(path.substring("metadata.".length())));
-      case "spec.nodeName", "spec.serviceAccountName" ->
-          pod.path("spec").path(path.substring("spec.".length())).asText("");
-      case "spec.host" -> pod.path("spec").path("nodeName").asText("");
+      case "metadata.name" -> pod.name();
+      case "metadata.namespace" -> pod.namespace();
+      case "metadata.uid" -> pod.uid();
+      case "metadata.labels" -> lines(pod.metadata().labels());
+      case "metadata.annotations" -> lines(pod.metadata().annotations());
+      case "spec.nodeName", "spec.host" -> pod.spec().nodeName();
+      case "spec.serviceAccountName" -> pod.spec().serviceAccountName();
       case "status.hostIP" -> addresses.host().stream().findFirst().orElse("");
       case "status.hostIPs" -> String.join(",", addresses.host());
       case "status.podIP" -> addresses.pod().stream().findFirst().orElse("");
@@ -36,10 +36,8 @@ public final class PodFields {
   }
 
   /** {@code key="value"}, one a line, in the order of the keys. */
-  private static String lines(JsonNode map) {
-    var sorted = new TreeMap<String, String>();
-    map.properties().forEach(each -> sorted.put(each.getKey(), each.getValue().asText()));
-    return sorted.entrySet().stream().map(each -> each.getKey() + "=" + quoted(each.getValue()))
+  private static String lines(Map<String, String> map) {
+    return new TreeMap<>(map).entrySet().stream().map(each -> each.getKey() + "=" + quoted(each.getValue()))
         .collect(Collectors.joining("\n"));
   }
 

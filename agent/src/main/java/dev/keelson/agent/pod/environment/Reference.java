@@ -1,13 +1,14 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -15,36 +16,34 @@ import java.util.Set;
  *
  * @param key with an empty name for all objects of a namespace
  */
-record Reference(ResourceType type, ObjectKey key) {
+record Reference(ObjectType<?> type, ObjectKey key) {
   /** What the containers of a pod need to start, apart from its volumes. */
-  static Set<Reference> allOf(ObjectNode pod) {
-    var namespace = Metadata.namespace(pod);
-    var spec = pod.path("spec");
+  static Set<Reference> allOf(Pod pod) {
+    var namespace = pod.namespace();
+    var spec = pod.spec();
     var all = new HashSet<Reference>();
-    all.add(new Reference(ResourceTypes.SERVICES, Environment.API_SERVICE));
-    if (spec.path("enableServiceLinks").asBoolean(true)) {
-      all.add(new Reference(ResourceTypes.SERVICES, new ObjectKey(namespace, "")));
+    all.add(new Reference(Service.TYPE, Environment.API_SERVICE));
+    if (spec.enableServiceLinks().orElse(true)) {
+      all.add(new Reference(Service.TYPE, new ObjectKey(namespace, "")));
     }
-    add(all, ReferencedObjects.RUNTIME_CLASSES, "", spec.path("runtimeClassName"));
-    spec.path("imagePullSecrets").forEach(each -> add(all, ResourceTypes.SECRETS, namespace, each.path("name")));
-    for (var kind : List.of("initContainers", "containers")) {
-      for (var container : spec.path(kind)) {
-        for (var item : container.path("envFrom")) {
-          add(all, ResourceTypes.CONFIG_MAPS, namespace, item.at("/configMapRef/name"));
-          add(all, ResourceTypes.SECRETS, namespace, item.at("/secretRef/name"));
-        }
-        for (var item : container.path("env")) {
-          add(all, ResourceTypes.CONFIG_MAPS, namespace, item.at("/valueFrom/configMapKeyRef/name"));
-          add(all, ResourceTypes.SECRETS, namespace, item.at("/valueFrom/secretKeyRef/name"));
-        }
+    add(all, RuntimeClass.TYPE, "", spec.runtimeClassName().orElse(""));
+    spec.imagePullSecrets().forEach(each -> add(all, Secret.TYPE, namespace, each.name()));
+    for (var container : Containers.withResources(spec)) {
+      for (var item : container.envFrom()) {
+        add(all, ConfigMap.TYPE, namespace, item.configMapRef().name());
+        add(all, Secret.TYPE, namespace, item.secretRef().name());
+      }
+      for (var item : container.env()) {
+        add(all, ConfigMap.TYPE, namespace, item.valueFrom().configMapKeyRef().name());
+        add(all, Secret.TYPE, namespace, item.valueFrom().secretKeyRef().name());
       }
     }
     return all;
   }
 
-  private static void add(Set<Reference> all, ResourceType type, String namespace, JsonNode name) {
-    if (!name.asText("").isEmpty()) {
-      all.add(new Reference(type, new ObjectKey(namespace, name.asText())));
+  private static void add(Set<Reference> all, ObjectType<?> type, String namespace, String name) {
+    if (!name.isEmpty()) {
+      all.add(new Reference(type, new ObjectKey(namespace, name)));
     }
   }
 }

@@ -2,20 +2,22 @@ package dev.keelson.agent.pod.environment;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,9 +36,6 @@ import java.util.function.Supplier;
  * the last known version is used, so containers can restart without it. Any thread.
  */
 public final class ReferencedObjects {
-  public static final ResourceType RUNTIME_CLASSES =
-      new ResourceType("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass");
-
   /** How long a container waits for a newer version of a known object. Requests that are lost take a minute to fail. */
   private static final Duration WAIT = Duration.ofSeconds(5);
   /** The same while no request has been answered since the last one timed out; a pod may need many objects. */
@@ -62,39 +61,32 @@ public final class ReferencedObjects {
 
   /** The content of a ConfigMap, sorted by key; empty if it does not exist. */
   public Optional<SortedMap<String, byte[]>> configMap(String namespace, String name) throws InterruptedException {
-    return object(ResourceTypes.CONFIG_MAPS, new ObjectKey(namespace, name)).map(found -> {
-      var contents = decoded(found.path("binaryData"));
-      found.path("data").properties()
-          .forEach(each -> contents.put(each.getKey(), each.getValue().asText().getBytes(StandardCharsets.UTF_8)));
+    return object(ConfigMap.TYPE, new ObjectKey(namespace, name)).map(found -> {
+      var contents = new TreeMap<>(found.binaryData());
+      found.data().forEach((key, text) -> contents.put(key, text.getBytes(StandardCharsets.UTF_8)));
       return contents;
     });
   }
 
   /** Likewise. */
   public Optional<SortedMap<String, byte[]>> secret(String namespace, String name) throws InterruptedException {
-    return object(ResourceTypes.SECRETS, new ObjectKey(namespace, name)).map(found -> decoded(found.path("data")));
-  }
-
-  private static SortedMap<String, byte[]> decoded(JsonNode data) {
-    var contents = new TreeMap<String, byte[]>();
-    data.properties()
-        .forEach(each -> contents.put(each.getKey(), Base64.getDecoder().decode(each.getValue().asText())));
-    return contents;
+    return object(Secret.TYPE, new ObjectKey(namespace, name)).map(found -> new TreeMap<>(found.data()));
   }
 
   /** All of a namespace. */
-  public List<ObjectNode> services(String namespace) throws InterruptedException {
-    return read(new Reference(ResourceTypes.SERVICES, new ObjectKey(namespace, "")));
+  public List<Service> services(String namespace) throws InterruptedException {
+    return Service.TYPE.views(read(new Reference(Service.TYPE, new ObjectKey(namespace, ""))));
   }
 
   /** Empty when there is none. Throws {@link Refusal} and {@link Unreachable}. */
-  public Optional<ObjectNode> object(ResourceType type, ObjectKey key) throws InterruptedException {
-    return key.name().isEmpty() ? Optional.empty() : read(new Reference(type, key)).stream().findFirst();
+  public <T extends ApiObject> Optional<T> object(ObjectType<T> type, ObjectKey key) throws InterruptedException {
+    return key.name().isEmpty() ? Optional.empty()
+        : read(new Reference(type, key)).stream().findFirst().map(type::view);
   }
 
   /** Remembers the objects of this pod's variables and images until it is released, however many others are read. */
-  public void keep(ObjectNode pod) {
-    known.keep(Metadata.uid(pod), Reference.allOf(pod));
+  public void keep(Pod pod) {
+    known.keep(pod.uid(), Reference.allOf(pod));
   }
 
   public void release(String podUid) {
@@ -102,7 +94,7 @@ public final class ReferencedObjects {
   }
 
   /** Reads those of a pod's objects that were never read. Returns false if the API is unavailable. */
-  public boolean fetchMissing(ObjectNode pod) throws InterruptedException {
+  public boolean fetchMissing(Pod pod) throws InterruptedException {
     fetching.lockInterruptibly();
     try {
       for (var reference : Reference.allOf(pod)) {
@@ -153,8 +145,9 @@ public final class ReferencedObjects {
 
   private List<ObjectNode> fetch(Reference reference) throws InterruptedException {
     var key = reference.key();
-    var answer = retry(() -> key.name().isEmpty() ? client.list(reference.type(), Selection.of(key.namespace())).items()
-        : client.find(reference.type(), key).stream().toList());
+    var type = ResourceType.of(reference.type());
+    var answer = retry(() -> key.name().isEmpty() ? client.list(type, Selection.of(key.namespace())).items()
+        : client.find(type, key).stream().toList());
     outage = false;
     known.put(reference, answer);
     return answer;

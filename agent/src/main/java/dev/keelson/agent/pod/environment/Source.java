@@ -1,31 +1,50 @@
 package dev.keelson.agent.pod.environment;
 
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.EnvFromSource;
+import dev.keelson.orchestrator.types.core.v1.EnvVarSource;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /** Provides the ConfigMaps, Secrets and services for variables and files. */
 public enum Source {
-  CONFIG_MAP("configMap", "ConfigMap", "configmap"),
-  SECRET("secret", "Secret", "secret");
+  CONFIG_MAP("ConfigMap", "configmap"),
+  SECRET("Secret", "secret");
 
-  private final String field;
   private final String kind;
   private final String noun;
 
-  Source(String field, String kind, String noun) {
-    this.field = field;
+  Source(String kind, String noun) {
     this.kind = kind;
     this.noun = noun;
   }
 
-  /** As fields of a pod begin that refer to one. */
-  public String field() {
-    return field;
+  public String kind() {
+    return kind;
   }
 
-  String kind() {
-    return kind;
+  /** The key is empty if all keys are meant. */
+  public record Selector(Source source, String name, String key, boolean optional) {}
+
+  /** Empty if the item does not refer to an object of this kind. */
+  public Optional<Selector> in(EnvFromSource item) {
+    return switch (this) {
+      case CONFIG_MAP -> item.configMapRef().toOptional().map(ref -> selector(ref.name(), "", ref.optional()));
+      case SECRET -> item.secretRef().toOptional().map(ref -> selector(ref.name(), "", ref.optional()));
+    };
+  }
+
+  /** Empty if the value does not come from an object of this kind. */
+  public Optional<Selector> in(EnvVarSource from) {
+    return switch (this) {
+      case CONFIG_MAP ->
+          from.configMapKeyRef().toOptional().map(ref -> selector(ref.name(), ref.key(), ref.optional()));
+      case SECRET -> from.secretKeyRef().toOptional().map(ref -> selector(ref.name(), ref.key(), ref.optional()));
+    };
+  }
+
+  private Selector selector(String name, String key, Optional<Boolean> optional) {
+    return new Selector(this, name, key, optional.orElse(false));
   }
 
   /** What one of them holds. Empty when it is not there and need not be. */

@@ -1,27 +1,28 @@
 package dev.keelson.agent.pod.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.EnvFromSource;
+import dev.keelson.orchestrator.types.core.v1.EnvVar;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Resolves the environment variables of one container. */
-record Variables(ObjectNode pod, JsonNode container, Addresses addresses, ReferencedObjects objects,
+record Variables(Pod pod, Container container, Addresses addresses, ReferencedObjects objects,
     Map<String, String> allocatable, KeyReferences keys) {
 
   /** Adds what an item of {@code envFrom} brings. */
-  void importInto(Map<String, String> all, JsonNode item, TextBudget budget)
+  void importInto(Map<String, String> all, EnvFromSource item, TextBudget budget)
       throws ConfigFailure, InterruptedException {
-    var prefix = item.path("prefix").asText("");
+    var prefix = item.prefix();
     for (var source : Source.values()) {
-      var reference = item.path(source.field() + "Ref");
-      if (reference.isObject()) {
-        for (var each : contents(source, reference).orElseGet(TreeMap::new).entrySet()) {
+      var reference = source.in(item);
+      if (reference.isPresent()) {
+        var key = new ObjectKey(pod.namespace(), reference.get().name());
+        for (var each : source.contents(objects, key, reference.get().optional()).orElseGet(TreeMap::new).entrySet()) {
           all.put(budget.take(prefix + each.getKey()), budget.take(text(each.getValue())));
         }
       }
@@ -33,32 +34,26 @@ record Variables(ObjectNode pod, JsonNode container, Addresses addresses, Refere
    *
    * @param known the variables before it
    */
-  Optional<String> value(JsonNode item, Map<String, String> known) throws ConfigFailure, InterruptedException {
-    var from = item.path("valueFrom");
-    if (from.has("fieldRef")) {
-      return Optional.of(PodFields.value(pod, from.path("fieldRef").path("fieldPath").asText(), addresses));
+  Optional<String> value(EnvVar item, Map<String, String> known) throws ConfigFailure, InterruptedException {
+    var from = item.valueFrom();
+    if (from.hasFieldRef()) {
+      return Optional.of(PodFields.value(pod, from.fieldRef().fieldPath(), addresses));
     }
-    if (from.has("resourceFieldRef")) {
-      var reference = from.path("resourceFieldRef");
-      var named = ResourceFields.container(pod, reference.path("containerName").asText("")).orElse(container);
+    if (from.hasResourceFieldRef()) {
+      var reference = from.resourceFieldRef();
+      var named = ResourceFields.container(pod, reference.containerName()).orElse(container);
       return Optional.of(ResourceFields.value(pod, named, reference, allocatable));
     }
-    if (from.has(KeyReferences.FILE_FIELD)) {
-      return keys.fromFile(from.path(KeyReferences.FILE_FIELD));
+    if (from.hasFileKeyRef()) {
+      return keys.fromFile(from.fileKeyRef());
     }
     for (var source : Source.values()) {
-      var reference = from.path(source.field() + "KeyRef");
-      if (reference.isObject()) {
-        return keys.fromObject(source, reference);
+      var reference = source.in(from);
+      if (reference.isPresent()) {
+        return keys.fromObject(reference.get());
       }
     }
-    return Optional.of(Expansion.expand(item.path("value").asText(""), known));
-  }
-
-  private Optional<SortedMap<String, byte[]>> contents(Source source, JsonNode reference)
-      throws ConfigFailure, InterruptedException {
-    var key = new ObjectKey(Metadata.namespace(pod), reference.path("name").asText());
-    return source.contents(objects, key, KeyReferences.isOptional(reference));
+    return Optional.of(Expansion.expand(item.value(), known));
   }
 
   private static String text(byte[] bytes) {

@@ -1,19 +1,21 @@
 package dev.keelson.agent.pod.hook;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.probe.Commands;
 import dev.keelson.agent.pod.probe.wire.Deadline;
 import dev.keelson.agent.pod.probe.wire.Dial;
 import dev.keelson.agent.pod.probe.wire.HttpGet;
 import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.LifecycleHandler;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.TCPSocketAction;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * Runs the lifecycle hooks of containers. Each call blocks until the hook has finished, and returns immediately if
@@ -33,9 +35,9 @@ public final class Hooks {
   /**
    * Runs after the container has started, without a time limit. The caller must stop the container if the hook fails.
    */
-  public void postStart(ObjectNode pod, JsonNode container, String containerId, String podAddress)
+  public void postStart(Pod pod, Container container, String containerId, String podAddress)
       throws HookFailure, InterruptedException {
-    var hook = container.path("lifecycle").path("postStart");
+    var hook = container.lifecycle().postStart();
     try {
       run(hook, container, containerId, podAddress, Duration.ZERO);
     } catch (IOException | BadPort failure) {
@@ -48,12 +50,12 @@ public final class Hooks {
    *
    * @param grace a hook that takes longer is abandoned without a failure
    */
-  public void preStop(ObjectNode pod, JsonNode container, String containerId, String podAddress, Duration grace)
+  public void preStop(Pod pod, Container container, String containerId, String podAddress, Duration grace)
       throws HookFailure, InterruptedException {
     if (grace.isZero() || grace.isNegative()) {
       return;
     }
-    var hook = container.path("lifecycle").path("preStop");
+    var hook = container.lifecycle().preStop();
     var end = clock.instant().plus(grace);
     try {
       run(hook, container, containerId, podAddress, grace);
@@ -64,17 +66,17 @@ public final class Hooks {
     }
   }
 
-  private void run(JsonNode hook, JsonNode container, String containerId, String podAddress, Duration time)
+  private void run(LifecycleHandler hook, Container container, String containerId, String podAddress, Duration time)
       throws IOException, BadPort, InterruptedException {
     try {
-      if (hook.has("exec")) {
-        execute(hook.path("exec").path("command"), containerId, time);
-      } else if (hook.has("httpGet")) {
-        HttpGet.of(hook.path("httpGet"), container, podAddress, AGENT).send(Deadline.in(time, clock));
-      } else if (hook.has("tcpSocket")) {
-        connect(hook.path("tcpSocket"), container, podAddress, time);
-      } else if (hook.has("sleep")) {
-        sleep(Duration.ofSeconds(hook.path("sleep").path("seconds").asLong()), time);
+      if (hook.hasExec()) {
+        execute(hook.exec().command(), containerId, time);
+      } else if (hook.hasHttpGet()) {
+        HttpGet.of(hook.httpGet(), container, podAddress, AGENT).send(Deadline.in(time, clock));
+      } else if (hook.hasTcpSocket()) {
+        connect(hook.tcpSocket(), container, podAddress, time);
+      } else if (hook.hasSleep()) {
+        sleep(Duration.ofSeconds(hook.sleep().seconds()), time);
       }
     } catch (IOException failure) {
       // A socket that is interrupted fails in a way of its own.
@@ -85,8 +87,8 @@ public final class Hooks {
     }
   }
 
-  private void execute(JsonNode words, String containerId, Duration time) throws IOException, InterruptedException {
-    var command = words.valueStream().map(JsonNode::asText).toList();
+  private void execute(List<String> command, String containerId, Duration time)
+      throws IOException, InterruptedException {
     var result = commands.run(containerId, command, time);
     if (result.exitCode() != 0) {
       throw new IOException("command '%s' exited with %d, message: %s".formatted(String.join(" ", command),
@@ -94,10 +96,10 @@ public final class Hooks {
     }
   }
 
-  private void connect(JsonNode action, JsonNode container, String podAddress, Duration time)
+  private void connect(TCPSocketAction action, Container container, String podAddress, Duration time)
       throws IOException, BadPort {
-    var host = action.path("host").asText("");
-    Dial.to(host.isEmpty() ? podAddress : host, Port.of(action.path("port"), container), Deadline.in(time, clock))
+    var host = action.host();
+    Dial.to(host.isEmpty() ? podAddress : host, Port.of(action.port(), container), Deadline.in(time, clock))
         .close();
   }
 
@@ -106,19 +108,17 @@ public final class Hooks {
   }
 
   /** {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
-  private static String words(JsonNode hook, ObjectNode pod, JsonNode container, Exception failure) {
+  private static String words(LifecycleHandler hook, Pod pod, Container container, Exception failure) {
     return "%s for Container \"%s\" in Pod \"%s_%s(%s)\" failed - error: %s".formatted(name(hook),
-        container.path("name").asText(), Metadata.name(pod), Metadata.namespace(pod), Metadata.uid(pod),
-        failure.getMessage());
+        container.name(), pod.name(), pod.namespace(), pod.uid(), failure.getMessage());
   }
 
-  private static String name(JsonNode hook) {
-    if (hook.has("exec")) {
-      var words = hook.path("exec").path("command").valueStream().map(JsonNode::asText).toList();
-      return "Exec lifecycle hook ([" + String.join(" ", words) + "])";
+  private static String name(LifecycleHandler hook) {
+    if (hook.hasExec()) {
+      return "Exec lifecycle hook ([" + String.join(" ", hook.exec().command()) + "])";
     }
-    return hook.has("httpGet")
-        ? "HTTP lifecycle hook (" + hook.path("httpGet").path("path").asText() + ")"
-        : "TCP lifecycle hook (" + hook.path("tcpSocket").path("port").asText() + ")";
+    return hook.hasHttpGet()
+        ? "HTTP lifecycle hook (" + hook.httpGet().path() + ")"
+        : "TCP lifecycle hook (" + hook.tcpSocket().port() + ")";
   }
 }

@@ -1,8 +1,8 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.status.ResizeStatus;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,39 +14,38 @@ import java.util.stream.Stream;
 final class Coverage {
   private Coverage() {}
 
-  static boolean covers(JsonNode known, ObjectNode status) {
-    return status.propertyStream().allMatch(field -> field.getKey().equals("conditions")
-        ? field.getValue().valueStream().allMatch(each -> hasCondition(known.path("conditions"), each))
-        : Trees.same(known.path(field.getKey()), field.getValue()))
+  static boolean covers(PodStatus known, PodStatus status) {
+    return status.json().propertyStream().allMatch(field -> field.getKey().equals(PodStatus.CONDITIONS_FIELD)
+        ? status.conditions().stream().allMatch(each -> hasCondition(known, each))
+        : Trees.same(known.json().path(field.getKey()), field.getValue()))
         && resizeConditions(status).containsAll(resizeConditions(known));
   }
 
-  static List<String> resizeConditions(JsonNode status) {
-    return status.path("conditions").valueStream().map(each -> each.path("type").asText())
-        .filter(ResizeStatus.CONDITIONS::contains).toList();
+  static List<String> resizeConditions(PodStatus status) {
+    return status.conditions().stream().map(PodCondition::type).filter(ResizeStatus.CONDITIONS::contains).toList();
   }
 
   /** Whether both say the same about each container's restarts, readiness and state. Details are not compared. */
-  static boolean agreeOnContainers(JsonNode one, JsonNode other) {
+  static boolean agreeOnContainers(PodStatus one, PodStatus other) {
     return containers(one).equals(containers(other));
   }
 
   private record Container(int restarts, boolean ready, boolean running, boolean terminated) {}
 
-  private static List<Container> containers(JsonNode status) {
-    return Stream.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
-        .flatMap(field -> status.path(field).valueStream())
-        .map(each -> new Container(each.path("restartCount").asInt(), each.path("ready").asBoolean(),
-            each.path("state").has("running"), each.path("state").has("terminated")))
+  private static List<Container> containers(PodStatus status) {
+    return Stream.of(status.initContainerStatuses(), status.containerStatuses(), status.ephemeralContainerStatuses())
+        .flatMap(List::stream)
+        .map(each -> new Container(each.restartCount(), each.ready(),
+            each.state().hasRunning(), each.state().hasTerminated()))
         .toList();
   }
 
   /** Times may differ in a null that the API leaves out. */
-  private static boolean hasCondition(JsonNode known, JsonNode condition) {
-    return known.valueStream().anyMatch(each -> Trees.same(each.path("type"), condition.path("type"))
-        && Trees.same(each.path("status"), condition.path("status"))
-        && each.path("observedGeneration").asLong() == condition.path("observedGeneration").asLong()
-        && each.path("reason").asText("").equals(condition.path("reason").asText(""))
-        && each.path("message").asText("").equals(condition.path("message").asText("")));
+  private static boolean hasCondition(PodStatus known, PodCondition condition) {
+    return known.conditions().stream().anyMatch(each -> each.type().equals(condition.type())
+        && each.status().equals(condition.status())
+        && each.observedGeneration() == condition.observedGeneration()
+        && each.reason().equals(condition.reason())
+        && each.message().equals(condition.message()));
   }
 }

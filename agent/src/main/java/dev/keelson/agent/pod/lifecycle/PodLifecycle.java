@@ -1,18 +1,19 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.core.io.NumberInput;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodMachine;
 import dev.keelson.agent.pod.PodMemory;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.Step;
 import dev.keelson.agent.pod.resize.SizeMemory;
-import dev.keelson.agent.pod.spec.PodSpec;
-import dev.keelson.agent.pod.status.PodStatus;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.agent.pod.status.PodStatuses;
 import dev.keelson.agent.pod.status.ResizeStatus;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.time.Instant;
 import java.util.Collection;
@@ -57,9 +58,9 @@ public final class PodLifecycle<S extends TrackedPod> {
   }
 
   /** Called by an informer. */
-  public void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    var uid = after.map(Metadata::uid).orElse("");
-    before.filter(old -> !Metadata.uid(old).equals(uid)).ifPresent(old -> guarded(old, () -> gone(Metadata.uid(old))));
+  public void podChanged(Optional<Pod> before, Optional<Pod> after) {
+    var uid = after.map(Pod::uid).orElse("");
+    before.filter(old -> !old.uid().equals(uid)).ifPresent(old -> guarded(old, () -> gone(old.uid())));
     after.ifPresent(pod -> guarded(pod, () -> pod(pod)));
   }
 
@@ -70,7 +71,7 @@ public final class PodLifecycle<S extends TrackedPod> {
   }
 
   /** Runs work for one pod, so that its failure affects no other. */
-  public void guarded(ObjectNode pod, Runnable work) {
+  public void guarded(Pod pod, Runnable work) {
     try {
       work.run();
     } catch (RuntimeException failed) {
@@ -79,22 +80,22 @@ public final class PodLifecycle<S extends TrackedPod> {
     }
   }
 
-  private void pod(ObjectNode pod) {
-    var tracked = podByUid.get(Metadata.uid(pod));
+  private void pod(Pod pod) {
+    var tracked = podByUid.get(pod.uid());
     if (tracked != null) {
       // After a restore of the store, the API has an older status than the one that was reported.
       tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod) || isUndone(tracked, pod);
       tracked.pod = resizes.desire(tracked, pod);
       runtime.changed(tracked);
-      handle(tracked, new Signal.SpecChanged(PodSpec.of(tracked.pod)));
+      handle(tracked, new Signal.SpecChanged(RunSpec.of(tracked.pod)));
       return;
     }
     var allocated = SizeMemory.allocated(pod);
     var known = PodMemory.of(allocated);
     var first = known.map(run -> PodMachine.resume(run, timers.now()))
-        .orElseGet(() -> PodMachine.begin(PodSpec.of(allocated), timers.now()));
+        .orElseGet(() -> PodMachine.begin(RunSpec.of(allocated), timers.now()));
     runtime.track(allocated, known.orElseGet(first::run)).ifPresent(place -> {
-      podByUid.put(Metadata.uid(pod), place);
+      podByUid.put(pod.uid(), place);
       place.pod = resizes.desire(place, pod);
       known.ifPresent(_ -> runtime.adopt(place));
       take(place, first);
@@ -105,9 +106,9 @@ public final class PodLifecycle<S extends TrackedPod> {
    * Whether the API had the last report and has lost it. A write that timed out can still arrive after a newer one,
    * because the kernel keeps sending what a closed connection holds.
    */
-  private static boolean isUndone(TrackedPod tracked, ObjectNode pod) {
-    return !Coverage.agreeOnContainers(pod.path("status"), tracked.reported)
-        && Coverage.agreeOnContainers(tracked.pod.path("status"), tracked.reported);
+  private static boolean isUndone(TrackedPod tracked, Pod pod) {
+    return !Coverage.agreeOnContainers(pod.status(), tracked.reported)
+        && Coverage.agreeOnContainers(tracked.pod.status(), tracked.reported);
   }
 
   /** Called on the loop. If the API has removed the pod since, the signal is ignored. */
@@ -168,7 +169,8 @@ public final class PodLifecycle<S extends TrackedPod> {
   }
 
   private void report(S tracked) {
-    var status = PodStatus.of(tracked.run, tracked.pod, tracked.reported, runtime.hostAddresses(tracked), timers.now());
+    var status =
+        PodStatuses.of(tracked.run, tracked.pod, tracked.reported, runtime.hostAddresses(tracked), timers.now());
     ResizeStatus.addTo(status, tracked.resize, tracked.run, tracked.pod, tracked.reported, timers.now());
     runtime.addDeviceHealth(tracked, status, tracked.reported);
     boolean remove = tracked.run.isRemovable() && !tracked.removed;
@@ -177,7 +179,7 @@ public final class PodLifecycle<S extends TrackedPod> {
       if (hasStarted(status) && !hasStarted(tracked.reported)) {
         runtime.started(tracked);
       }
-      tracked.reported = FrozenTrees.freeze(status); // kept as long as the pod
+      tracked.reported = PodStatus.of(FrozenTrees.freeze(status.tree())); // kept as long as the pod
       tracked.overruled = false;
       tracked.removed = remove;
       var patch = tracked.wasResized ? StatusPatch.removingResizeConditions(status) : status;
@@ -185,16 +187,16 @@ public final class PodLifecycle<S extends TrackedPod> {
     }
   }
 
-  private static boolean hasStarted(JsonNode status) {
-    var phase = status.path("phase").asText();
-    return phase.equals("Running") || phase.equals("Succeeded");
+  private static boolean hasStarted(PodStatus status) {
+    var phase = status.phase();
+    return phase == PodPhase.RUNNING || phase == PodPhase.SUCCEEDED;
   }
 
   public Collection<S> pods() {
     return Collections.unmodifiableCollection(podByUid.values());
   }
 
-  private static long version(ObjectNode pod) {
-    return pod.path("metadata").path("resourceVersion").asLong();
+  private static long version(Pod pod) {
+    return NumberInput.parseAsLong(pod.metadata().resourceVersion(), 0);
   }
 }

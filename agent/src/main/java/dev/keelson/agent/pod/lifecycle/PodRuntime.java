@@ -1,12 +1,12 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 public interface PodRuntime<S extends TrackedPod> {
   /** Its own record of a pod; empty when the pod is not on a node of this runtime. */
-  Optional<S> track(ObjectNode pod, PodRun run);
+  Optional<S> track(Pod pod, PodRun run);
 
   /** Something of the pod may run since before this process did. Comes before the pod's first action. */
   void adopt(S tracked);
@@ -33,7 +33,7 @@ public interface PodRuntime<S extends TrackedPod> {
    *
    * @param resized the pod with its desired size
    */
-  Optional<PendingResize> admitResize(S tracked, ObjectNode resized);
+  Optional<PendingResize> admitResize(S tracked, Pod resized);
 
   /** Actuates a size, and passes the result to {@code done} later, on the loop. */
   void resize(S tracked, ResizePlan plan, Consumer<ResizeResult> done);
@@ -42,13 +42,13 @@ public interface PodRuntime<S extends TrackedPod> {
   void gone(S tracked);
 
   /** Work for this pod has failed unexpectedly. That has been logged, and all other pods go on. */
-  default void failed(ObjectNode pod, RuntimeException cause) {}
+  default void failed(Pod pod, RuntimeException cause) {}
 
   /** Of the node that the pod is on. */
   List<String> hostAddresses(S tracked);
 
   /** Adds the health of the containers' devices to a new status. */
-  default void addDeviceHealth(S tracked, ObjectNode status, JsonNode reported) {}
+  default void addDeviceHealth(S tracked, PodStatus status, PodStatus reported) {}
 
   /** The pod has left the phase Pending, and has not failed. */
   default void started(S pod) {}

@@ -5,11 +5,11 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -144,9 +144,9 @@ public final class Reports implements AutoCloseable {
   }
 
   private void write(ObjectKey key, Report report) {
-    client.sendPatch(ResourceTypes.PODS, key, Patch.strategic(StatusPatch.of(report)).status());
+    client.sendPatch(Pod.TYPE, key, Patch.strategic(StatusPatch.of(report)).status());
     if (report.remove()) {
-      client.delete(ResourceTypes.PODS, key, Deletion.usual().graceSeconds(0).ifUid(report.uid()));
+      client.delete(Pod.TYPE, key, Deletion.usual().graceSeconds(0).ifUid(report.uid()));
     }
   }
 

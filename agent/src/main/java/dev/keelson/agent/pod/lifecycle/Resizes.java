@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.agent.pod.resize.PodSize;
 import dev.keelson.agent.pod.resize.ResizeEvents;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ final class Resizes<S extends TrackedPod> {
   }
 
   /** Notes the size in a new version of the pod, and returns that version with the allocated size. */
-  ObjectNode desire(S tracked, ObjectNode pod) {
+  Pod desire(S tracked, Pod pod) {
     boolean changed = tracked.resize.desire(PodSize.of(pod));
     if (tracked.resize.isAllocated()) {
       waiting.remove(tracked);
@@ -77,13 +77,13 @@ final class Resizes<S extends TrackedPod> {
     }
     due = false;
     return waiting.stream().sorted(Comparator.<S, Boolean>comparing(Resizes::grows)
-        .thenComparingLong(each -> -each.pod.path("spec").path("priority").asLong())
-        .thenComparing(each -> QosClass.of(each.pod.path("spec")) != QosClass.GUARANTEED)).toList();
+        .thenComparingLong(each -> -(long) each.pod.spec().priority().orElse(0))
+        .thenComparing(each -> QosClass.of(each.pod.spec()) != QosClass.GUARANTEED)).toList();
   }
 
   private static boolean grows(TrackedPod tracked) {
-    return !PodAmounts.requests(tracked.resize.desired().applyTo(tracked.pod).path("spec"))
-        .excess(PodAmounts.requests(tracked.pod.path("spec"))).positive().isEmpty();
+    return !PodAmounts.requests(tracked.resize.desired().applyTo(tracked.pod).spec())
+        .excess(PodAmounts.requests(tracked.pod.spec())).positive().isEmpty();
   }
 
   void admit(S tracked) {
@@ -102,10 +102,10 @@ final class Resizes<S extends TrackedPod> {
     tracked.pod = resized;
     runtime.act(tracked, ResizeEvents.started(resized, tracked.generation()));
     runtime.changed(tracked);
-    signals.accept(tracked, new Signal.SpecChanged(PodSpec.of(resized)));
+    signals.accept(tracked, new Signal.SpecChanged(RunSpec.of(resized)));
   }
 
-  private void refuse(S tracked, ObjectNode resized, PendingResize why) {
+  private void refuse(S tracked, Pod resized, PendingResize why) {
     if (tracked.resize.refuse(why, tracked.generation())) {
       runtime.act(tracked, ResizeEvents.pending(resized, tracked.generation(), why));
     }

@@ -1,38 +1,43 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.status.ResizeStatus;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.HostIP;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodIP;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 
 /** Converts a report to a strategic merge patch, which keeps what others have written to the pod's status. */
 final class StatusPatch {
-  /** Merged item by item, they would keep the address of a sandbox that is gone. */
-  private static final List<String> WHOLE = List.of("hostIPs", "podIPs");
-
   private StatusPatch() {}
 
   /** A copy of the status that also removes those conditions of a resize which it does not have. */
-  static ObjectNode removingResizeConditions(ObjectNode status) {
-    var patch = status.deepCopy();
+  static PodStatus removingResizeConditions(PodStatus status) {
+    var patch = status.copy();
     var present = Coverage.resizeConditions(status);
     ResizeStatus.CONDITIONS.stream().filter(type -> !present.contains(type))
-        .forEach(type -> patch.withArrayProperty("conditions").addObject().put("type", type).put("$patch", "delete"));
+        .forEach(type -> patch.editConditions().add(PodCondition.of(directive("delete")).setType(type)));
     return patch;
   }
 
-  static ObjectNode of(Report report) {
-    var body = JsonNodeFactory.instance.objectNode();
+  static Pod of(Report report) {
+    var body = Pod.empty();
     // For another pod of the same name, the patch is invalid.
-    body.putObject("metadata").put("uid", report.uid());
-    var status = body.putObject("status");
-    status.setAll(report.status());
-    for (var field : WHOLE) {
-      if (status.path(field) instanceof ArrayNode addresses) {
-        status.putArray(field).addAll(addresses).addObject().put("$patch", "replace");
-      }
+    body.editMetadata().setUid(report.uid());
+    var status = report.status().shallowCopy();
+    // Merged item by item, these would keep the address of a sandbox that is gone. The setters copy the shared lists.
+    if (status.hasHostIPs()) {
+      status.setHostIPs(status.hostIPs()).editHostIPs().add(HostIP.of(directive("replace")));
     }
-    return body;
+    if (status.hasPodIPs()) {
+      status.setPodIPs(status.podIPs()).editPodIPs().add(PodIP.of(directive("replace")));
+    }
+    return body.setStatus(status);
+  }
+
+  private static ObjectNode directive(String action) {
+    return JsonNodeFactory.instance.objectNode().put("$patch", action);
   }
 }

@@ -1,10 +1,9 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.resize.PodResize;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Instant;
 
 /** A pod that is managed here. A runtime extends it with its own data. Owned by the loop. */
@@ -12,11 +11,11 @@ public abstract class TrackedPod {
   final PodResize resize;
 
   /** As the API has it, but with the allocated size. */
-  ObjectNode pod;
+  Pod pod;
   PodRun run;
 
   /** The status that was reported last, or was there when the pod was first seen. */
-  JsonNode reported;
+  PodStatus reported;
 
   /** Whether the API may have a condition of a resize, which each report must then remove or renew. */
   boolean wasResized;
@@ -30,23 +29,21 @@ public abstract class TrackedPod {
   /** When the pod gets its next tick; {@link Instant#MAX} for never. */
   Instant wakeAt = Instant.MAX;
 
-  protected TrackedPod(ObjectNode pod, PodRun run) {
+  protected TrackedPod(Pod pod, PodRun run) {
     this.pod = pod;
     this.run = run;
     this.resize = new PodResize(pod);
-    this.reported = pod.path("status");
+    this.reported = pod.status();
   }
 
   /** As the API has it, but with the size that the node has allocated; never changed in place. */
-  public final ObjectNode pod() {
+  public final Pod pod() {
     return pod;
   }
 
   /** The pod with its current status, whether or not it has been written to the API. */
-  public final ObjectNode current() {
-    var current = pod.deepCopy();
-    current.set("status", reported);
-    return current;
+  public final Pod current() {
+    return pod.copy().setStatus(reported);
   }
 
   public final PodRun run() {
@@ -58,10 +55,10 @@ public abstract class TrackedPod {
   }
 
   public final long generation() {
-    return pod.path("metadata").path("generation").asLong();
+    return pod.metadata().generation();
   }
 
   public final String uid() {
-    return Metadata.uid(pod);
+    return pod.uid();
   }
 }

@@ -3,6 +3,8 @@ package dev.keelson.agent.pod.lifecycle;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.ContainerState;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +53,7 @@ final class UnsentReports {
     try {
       var entry = JSON.readTree(Files.readAllBytes(file));
       if (entry.path("status") instanceof ObjectNode status) {
-        var report = new Report(entry.path("uid").asText(), status, entry.path("remove").asBoolean());
+        var report = new Report(entry.path("uid").asText(), PodStatus.of(status), entry.path("remove").asBoolean());
         found.put(new ObjectKey(entry.path("namespace").asText(), entry.path("name").asText()), report);
         kept.put(report.uid(), report);
         return;
@@ -72,7 +74,8 @@ final class UnsentReports {
   void keep(ObjectKey key, Report report) {
     lock.lock();
     try {
-      if (kept.containsKey(report.uid()) || !report.status().findValues("terminated").isEmpty()) {
+      if (kept.containsKey(report.uid())
+          || !report.status().json().findValues(ContainerState.TERMINATED_FIELD).isEmpty()) {
         kept.put(report.uid(), report);
         write(key, report);
       }
@@ -88,7 +91,7 @@ final class UnsentReports {
   private void write(ObjectKey key, Report report) throws IOException {
     var entry = JSON.createObjectNode().put("namespace", key.namespace()).put("name", key.name())
         .put("uid", report.uid()).put("remove", report.remove());
-    entry.set("status", report.status());
+    entry.set("status", report.status().json());
     var draft = directory.resolve(report.uid() + ".new");
     Files.write(draft, JSON.writeValueAsBytes(entry));
     Files.move(draft, file(report), StandardCopyOption.ATOMIC_MOVE);

@@ -1,6 +1,5 @@
 package dev.keelson.agent.pod.probe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.probe.ProbeResult.Verdict;
@@ -12,6 +11,12 @@ import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
 import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ExecAction;
+import dev.keelson.orchestrator.types.core.v1.GRPCAction;
+import dev.keelson.orchestrator.types.core.v1.Probe;
+import dev.keelson.orchestrator.types.core.v1.TCPSocketAction;
+import dev.keelson.orchestrator.value.IntOrString;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,7 +27,7 @@ import java.util.List;
  *
  * @param container as the pod has it, for its variables and the names of its ports
  */
-record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container, String containerId,
+record ProbeHandlers(Commands commands, InstantSource clock, Container container, String containerId,
     String podAddress) {
   /** The User-Agent of kubelet; some servers accept its requests without authentication. */
   private static final String AGENT = "kube-probe/" + Release.LATEST;
@@ -32,22 +37,22 @@ record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container,
   private static final int ILL_FROM = 400;
 
   /** Of a probe that has exactly one way to ask, as the API makes sure. */
-  ProbeHandler of(JsonNode probe, Duration timeout) {
-    if (probe.has("exec")) {
-      return () -> exec(probe.path("exec"), timeout);
+  ProbeHandler of(Probe probe, Duration timeout) {
+    if (probe.hasExec()) {
+      return () -> exec(probe.exec(), timeout);
     }
-    if (probe.has("httpGet")) {
-      return withPort(() -> get(HttpGet.of(probe.path("httpGet"), container, podAddress, AGENT), timeout));
+    if (probe.hasHttpGet()) {
+      return withPort(() -> get(HttpGet.of(probe.httpGet(), container, podAddress, AGENT), timeout));
     }
-    if (probe.has("tcpSocket")) {
-      return withPort(() -> connect(probe.path("tcpSocket"), timeout));
+    if (probe.hasTcpSocket()) {
+      return withPort(() -> connect(probe.tcpSocket(), timeout));
     }
-    return withPort(() -> check(probe.path("grpc"), timeout));
+    return withPort(() -> check(probe.grpc(), timeout));
   }
 
-  private ProbeResult exec(JsonNode action, Duration timeout) throws InterruptedException {
+  private ProbeResult exec(ExecAction action, Duration timeout) throws InterruptedException {
     try {
-      return run(Environment.expandAsWritten(action.path("command"), container), timeout);
+      return run(Environment.expandAsWritten(action.command(), container), timeout);
     } catch (ConfigFailure tooLarge) {
       return new ProbeResult(Verdict.UNKNOWN, tooLarge.text());
     }
@@ -81,9 +86,9 @@ record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container,
     }
   }
 
-  private ProbeResult connect(JsonNode action, Duration timeout) throws BadPort {
-    var host = action.path("host").asText("");
-    int port = Port.of(action.path("port"), container);
+  private ProbeResult connect(TCPSocketAction action, Duration timeout) throws BadPort {
+    var host = action.host();
+    int port = Port.of(action.port(), container);
     try (var _ = Dial.to(host.isEmpty() ? podAddress : host, port, Deadline.in(timeout, clock))) {
       return ProbeResult.WELL;
     } catch (IOException failure) {
@@ -91,9 +96,9 @@ record ProbeHandlers(Commands commands, InstantSource clock, JsonNode container,
     }
   }
 
-  private ProbeResult check(JsonNode action, Duration timeout) throws BadPort {
-    int port = Port.of(action.path("port"), container);
-    return new HealthCheck(podAddress, port, action.path("service").asText(""), AGENT).problem(timeout)
+  private ProbeResult check(GRPCAction action, Duration timeout) throws BadPort {
+    int port = Port.of(IntOrString.of(action.port()), container);
+    return new HealthCheck(podAddress, port, action.service().orElse(""), AGENT).problem(timeout)
         .map(ProbeResult::failed).orElse(ProbeResult.WELL);
   }
 

@@ -15,7 +15,7 @@ enum ProbeKind {
     this.title = title;
   }
 
-  /** In the field {@code startupProbe} ... of a container, and in events about what was done. */
+  /** In events about what was done. */
   String text() {
     return text;
   }

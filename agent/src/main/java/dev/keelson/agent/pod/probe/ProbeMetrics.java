@@ -1,9 +1,8 @@
 package dev.keelson.agent.pod.probe;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.metrics.Timer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,11 +22,11 @@ final class ProbeMetrics {
   }
 
   /** Creates the series now, so that a probe that ends after {@link #forget} cannot bring them back. */
-  ProbeHandler measured(ObjectNode pod, String container, ProbeKind kind, ProbeHandler handler) {
-    var namespace = Metadata.namespace(pod);
-    var name = Metadata.name(pod);
+  ProbeHandler measured(Pod pod, String container, ProbeKind kind, ProbeHandler handler) {
+    var namespace = pod.namespace();
+    var name = pod.name();
     var counts = Stream.of("successful", "failed", "unknown")
-        .map(result -> results.of(namespace, name, Metadata.uid(pod), container, kind.title(), result)).toList();
+        .map(result -> results.of(namespace, name, pod.uid(), container, kind.title(), result)).toList();
     var took = durations.of(namespace, name, container, kind.title());
     return () -> {
       var began = clock.instant();
@@ -50,9 +49,9 @@ final class ProbeMetrics {
     }
   }
 
-  void forget(ObjectNode pod) {
-    results.remove(Metadata.namespace(pod), Metadata.name(pod));
-    durations.remove(Metadata.namespace(pod), Metadata.name(pod));
+  void forget(Pod pod) {
+    results.remove(pod.namespace(), pod.name());
+    durations.remove(pod.namespace(), pod.name());
   }
 
   List<Family> families() {

@@ -45,7 +45,7 @@ final class ProbedContainer {
   }
 
   /** A probe, and how it is asking. */
-  record Asking(Probe probe, ProbeHandler handler) {}
+  record Asking(ProbeSettings probe, ProbeHandler handler) {}
 
   /**
    * Begins to ask.
@@ -131,7 +131,7 @@ final class ProbedContainer {
   }
 
   /** Says what has come of a probe, and whether there is more to ask. */
-  private boolean goesOn(Probe probe, ProbeResult answer, boolean well) {
+  private boolean goesOn(ProbeSettings probe, ProbeResult answer, boolean well) {
     if (probe.kind() == ProbeKind.READINESS) {
       signals.accept(new Signal.Probed(name, well));
       return true;

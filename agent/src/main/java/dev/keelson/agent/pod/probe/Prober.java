@@ -1,10 +1,10 @@
 package dev.keelson.agent.pod.probe;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.ProbedContainer.Asking;
 import dev.keelson.agent.pod.spec.ContainerSpec;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,10 +51,10 @@ public final class Prober implements AutoCloseable {
    * @param signals is called on the prober's thread, so it must not block
    * @param warn gets the reason and message of an event, also on the prober's thread
    */
-  public void begin(ObjectNode pod, ContainerSpec container, String containerId, String podAddress, Instant since,
+  public void begin(Pod pod, ContainerSpec container, String containerId, String podAddress, Instant since,
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
-    var questions = new ProbeHandlers(commands, clock, container.json(), containerId, podAddress);
-    var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.json(), questions))
+    var questions = new ProbeHandlers(commands, clock, container.definition(), containerId, podAddress);
+    var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.definition(), questions))
         .map(each -> new Asking(
             each.probe(), metrics.measured(pod, container.name(), each.probe().kind(), each.handler())))
         .toList();
@@ -65,20 +65,22 @@ public final class Prober implements AutoCloseable {
     }
   }
 
-  private static Stream<Asking> asking(ProbeKind kind, JsonNode container, ProbeHandlers questions) {
-    var spec = container.path(kind.text() + "Probe");
-    if (spec.isMissingNode() || spec.isNull()) {
+  private static Stream<Asking> asking(ProbeKind kind, Container container, ProbeHandlers questions) {
+    var spec = switch (kind) {
+      case STARTUP -> container.startupProbe();
+      case LIVENESS -> container.livenessProbe();
+      case READINESS -> container.readinessProbe();
+    };
+    if (!spec.isPresent()) {
       return Stream.empty();
     }
-    var probe = Probe.of(kind, spec);
+    var probe = ProbeSettings.of(kind, spec);
     return Stream.of(new Asking(probe, questions.of(spec, probe.timeout())));
   }
 
-  private static boolean hasStarted(ObjectNode pod, String containerId) {
-    return Stream.of("containerStatuses", "initContainerStatuses")
-        .flatMap(list -> pod.path("status").path(list).valueStream())
-        .anyMatch(each -> each.path("containerID").asText().endsWith(containerId)
-            && each.path("started").asBoolean(false));
+  private static boolean hasStarted(Pod pod, String containerId) {
+    return Stream.concat(pod.status().containerStatuses().stream(), pod.status().initContainerStatuses().stream())
+        .anyMatch(each -> each.containerID().endsWith(containerId) && each.started().orElse(false));
   }
 
   private void begin(String containerId, ProbedContainer container, boolean started, Instant since) {
@@ -110,7 +112,7 @@ public final class Prober implements AutoCloseable {
   }
 
   /** Removes the metrics of a pod that is gone. */
-  public void forget(ObjectNode pod) {
+  public void forget(Pod pod) {
     metrics.forget(pod);
   }
 

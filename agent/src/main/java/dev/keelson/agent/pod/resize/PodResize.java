@@ -1,11 +1,10 @@
 package dev.keelson.agent.pod.resize;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ContainerRun;
-import dev.keelson.agent.pod.ContainerState.Creating;
-import dev.keelson.agent.pod.ContainerState.Live;
 import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,21 +60,17 @@ public final class PodResize {
   private Instant retryAt = Instant.MIN;
 
   /** Of a pod with its allocated size, and with the status that an earlier agent may have written. */
-  public PodResize(ObjectNode pod) {
+  public PodResize(Pod pod) {
     allocated = PodSize.of(pod);
     desired = allocated;
-    actuated = pod.path("status").hasNonNull("startTime") ? SizeMemory.actuated(pod) : allocated;
-    pending = SizeMemory.condition(pod, PENDING).map(found -> new Pending(
-        new PendingResize(found.path("reason").asText(), found.path("message").asText()), generation(found)));
-    SizeMemory.condition(pod, IN_PROGRESS).ifPresent(found -> begin(generation(found)));
+    actuated = pod.status().hasStartTime() ? SizeMemory.actuated(pod) : allocated;
+    pending = pod.status().condition(PENDING).map(found -> new Pending(
+        new PendingResize(found.reason(), found.message()), found.observedGeneration()));
+    pod.status().condition(IN_PROGRESS).ifPresent(found -> begin(found.observedGeneration()));
     if (progress.isEmpty() && !actuated.equals(allocated)) {
-      begin(pod.at("/metadata/generation").asLong());
+      begin(pod.metadata().generation());
     }
     allocated.containers().keySet().forEach(name -> containers.put(name, actuated));
-  }
-
-  private static long generation(JsonNode condition) {
-    return condition.path("observedGeneration").asLong();
   }
 
   private void begin(long generation) {
@@ -162,9 +157,9 @@ public final class PodResize {
 
   private boolean needsRestart(ContainerRun container) {
     var changes = changes(container);
-    return container.spec().json().path("resizePolicy").valueStream().anyMatch(policy ->
-        policy.path("restartPolicy").asText().equals("RestartContainer")
-            && changes.contains(policy.path("resourceName").asText()));
+    return container.spec().definition().resizePolicy().stream().anyMatch(policy ->
+        policy.restartPolicy().equals("RestartContainer")
+            && changes.contains(policy.resourceName()));
   }
 
   private List<String> changes(ContainerRun container) {

@@ -1,9 +1,9 @@
 package dev.keelson.agent.pod.resize;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,56 +14,46 @@ import java.util.Map;
  * @param pod the pod-level resources; an empty object if there are none
  * @param containers by name; those without resources have an empty object
  */
-public record PodSize(JsonNode pod, Map<String, JsonNode> containers) {
+public record PodSize(ResourceRequirements pod, Map<String, ResourceRequirements> containers) {
   /** The resources that can be resized. */
   public static final List<String> RESIZABLE = List.of("cpu", "memory");
 
-  static final List<String> LISTS = List.of("initContainers", "containers");
 
-  private static final JsonNode NONE = JsonNodeFactory.instance.objectNode();
+  private static final ResourceRequirements NONE = ResourceRequirements.empty();
 
   public PodSize {
     containers = Map.copyOf(containers);
   }
 
-  public static PodSize of(JsonNode pod) {
-    var spec = pod.path("spec");
-    var containers = new HashMap<String, JsonNode>();
-    for (var list : LISTS) {
-      spec.path(list).forEach(each -> containers.put(each.path("name").asText(), resources(each)));
-    }
-    return new PodSize(resources(spec), containers);
+  public static PodSize of(Pod pod) {
+    var spec = pod.spec();
+    var containers = new HashMap<String, ResourceRequirements>();
+    Containers.withResources(spec).forEach(each -> containers.put(each.name(), orNone(each.resources())));
+    return new PodSize(orNone(spec.resources()), containers);
   }
 
-  private static JsonNode resources(JsonNode owner) {
-    return owner.path("resources").isEmpty() ? NONE : owner.path("resources");
+  private static ResourceRequirements orNone(ResourceRequirements resources) {
+    return resources.isEmpty() ? NONE : resources;
   }
 
   /** Empty for an ephemeral container. */
-  public JsonNode container(String name) {
+  public ResourceRequirements container(String name) {
     return containers.getOrDefault(name, NONE);
   }
 
   /** The pod with this size; the same object if it has it already. */
-  public ObjectNode applyTo(ObjectNode object) {
+  public Pod applyTo(Pod object) {
     if (equals(of(object))) {
       return object;
     }
-    var copy = object.deepCopy();
-    var spec = copy.withObjectProperty("spec");
-    set(spec, pod);
-    for (var list : LISTS) {
-      spec.path(list).forEach(each -> set((ObjectNode) each, container(each.path("name").asText())));
-    }
+    var copy = object.copy();
+    var spec = copy.editSpec().setResources(orAbsent(pod));
+    Containers.withResources(spec).forEach(each -> each.setResources(orAbsent(container(each.name()))));
     return copy;
   }
 
-  private static void set(ObjectNode owner, JsonNode resources) {
-    if (resources.isEmpty()) {
-      owner.remove("resources");
-    } else {
-      owner.set("resources", resources);
-    }
+  private static ResourceRequirements orAbsent(ResourceRequirements resources) {
+    return resources.isEmpty() ? ResourceRequirements.ABSENT : resources;
   }
 
   /** The resources whose request or limit differs for a container. Without its own limit, it has the pod's. */
@@ -77,10 +67,10 @@ public record PodSize(JsonNode pod, Map<String, JsonNode> containers) {
   }
 
   private Amounts requests(String container) {
-    return Amounts.of(container(container).path("requests"));
+    return Amounts.of(container(container).requests());
   }
 
   private Amounts limits(String container) {
-    return Amounts.of(container(container).path("limits")).positive().over(Amounts.of(pod.path("limits")));
+    return Amounts.of(container(container).limits()).positive().over(Amounts.of(pod.limits()));
   }
 }

@@ -1,5 +1,7 @@
 package dev.keelson.agent.pod.spec;
 
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
+
 /** The kind of a container in its pod. */
 public enum ContainerRole {
   /** Runs to its end before the next one starts. */
@@ -17,7 +19,7 @@ public enum ContainerRole {
       case EPHEMERAL -> false;
       case INIT -> exitCode != 0 && policy != RestartPolicy.NEVER;
       case MAIN -> switch (policy) {
-        case ALWAYS -> true;
+        case ALWAYS, UNSET, UNRECOGNIZED -> true;
         case ON_FAILURE -> exitCode != 0;
         case NEVER -> false;
       };

@@ -1,44 +1,52 @@
 package dev.keelson.agent.pod.spec;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.EphemeralContainer;
+import dev.keelson.orchestrator.types.core.v1.PullPolicy;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.Optional;
 
 /**
  * The specification of one container.
  *
- * @param pullPolicy {@code Always}, {@code IfNotPresent} or {@code Never}
- * @param json all of it, for the runtime; never changed
+ * @param definition all of it, for the runtime; never changed
  */
-public record ContainerSpec(String name, String image, String pullPolicy, ContainerRole role, JsonNode json) {
-  static ContainerSpec init(JsonNode spec) {
-    return of(spec, spec.path("restartPolicy").asText().equals("Always") ? ContainerRole.SIDECAR : ContainerRole.INIT);
+public record ContainerSpec(
+    String name, String image, PullPolicy pullPolicy, ContainerRole role, Container definition) {
+  static ContainerSpec init(Container spec) {
+    return of(spec, Containers.isSidecar(spec) ? ContainerRole.SIDECAR : ContainerRole.INIT);
   }
 
-  static ContainerSpec main(JsonNode spec) {
+  static ContainerSpec main(Container spec) {
     return of(spec, ContainerRole.MAIN);
   }
 
-  public static ContainerSpec ephemeral(JsonNode spec) {
-    return of(spec, ContainerRole.EPHEMERAL);
+  public static ContainerSpec ephemeral(EphemeralContainer spec) {
+    return of(Container.of(spec.json()), ContainerRole.EPHEMERAL);
   }
 
-  private static ContainerSpec of(JsonNode spec, ContainerRole role) {
-    return new ContainerSpec(spec.path("name").asText(), spec.path("image").asText(),
-        spec.path("imagePullPolicy").asText("IfNotPresent"), role, spec);
+  private static ContainerSpec of(Container spec, ContainerRole role) {
+    return new ContainerSpec(spec.name(), spec.image(),
+        spec.imagePullPolicy().orElse(PullPolicy.IF_NOT_PRESENT), role, spec);
+  }
+
+  /** The container whose processes an ephemeral container sees; empty for none. */
+  public String target() {
+    return EphemeralContainer.of(definition.json()).targetContainerName();
   }
 
   /** The container's own policy, or else the pod's. */
   public RestartPolicy restartPolicy(RestartPolicy ofPod) {
-    var own = json.path("restartPolicy").asText("");
-    return own.isEmpty() ? ofPod : RestartPolicy.of(own);
+    return RestartPolicy.of(definition.restartPolicy().orElse("")).orElse(ofPod);
   }
 
   /** The action of the first of the container's {@code restartPolicyRules} that matches. */
   public Optional<RestartAction> rule(int exitCode) {
-    for (var rule : json.path("restartPolicyRules")) {
-      var codes = rule.path("exitCodes");
-      boolean listed = codes.path("values").valueStream().anyMatch(code -> code.asInt() == exitCode);
-      if (codes.path("operator").asText().equals(listed ? "In" : "NotIn")) {
+    for (var rule : definition.restartPolicyRules()) {
+      var codes = rule.exitCodes();
+      boolean listed = codes.values().contains(exitCode);
+      if (codes.operator().equals(listed ? "In" : "NotIn")) {
         return Optional.of(RestartAction.of(rule));
       }
     }

@@ -1,13 +1,12 @@
 package dev.keelson.agent.pod.spec;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.ContainerRestartRule;
 
 /** What follows the exit of a container. */
 public enum RestartAction {
   NONE, RESTART, RESTART_ALL_CONTAINERS;
 
-  /** Of an item of {@code restartPolicyRules}. */
-  static RestartAction of(JsonNode rule) {
-    return rule.path("action").asText().equals("RestartAllContainers") ? RESTART_ALL_CONTAINERS : RESTART;
+  static RestartAction of(ContainerRestartRule rule) {
+    return rule.action().equals("RestartAllContainers") ? RESTART_ALL_CONTAINERS : RESTART;
   }
 }

@@ -1,7 +1,7 @@
 /**
  * The parts of a pod's specification that decide about its life cycle, as values.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.spec.PodSpec}. Immutable.
+ * <p>Enter at {@link dev.keelson.agent.pod.spec.RunSpec}. Immutable.
  *
  * <p>Must not know: what has become of the pod.
  */

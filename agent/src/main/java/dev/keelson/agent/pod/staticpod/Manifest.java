@@ -1,6 +1,5 @@
 package dev.keelson.agent.pod.staticpod;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Sha256;
 import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.codec.Codec;
@@ -13,6 +12,12 @@ import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.pod.PodRules;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import dev.keelson.orchestrator.types.core.v1.Toleration;
+import dev.keelson.orchestrator.types.core.v1.TolerationOperator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -32,7 +37,7 @@ final class Manifest {
   private Manifest() {}
 
   /** The pod of a file. The error names the file, the line and the cause. */
-  static ObjectNode pod(TextFile file, String nodeName, Consumer<String> warnings) throws IOException {
+  static Pod pod(TextFile file, String nodeName, Consumer<String> warnings) throws IOException {
     try {
       return pod(file.text(), file.name(), nodeName, warnings);
     } catch (BadManifest wrong) {
@@ -48,7 +53,7 @@ final class Manifest {
    * @param place of the file: the same text in another file is another pod
    * @param warnings gets a sentence for each field that has no effect
    */
-  static ObjectNode pod(String text, String place, String nodeName, Consumer<String> warnings) throws BadManifest {
+  static Pod pod(String text, String place, String nodeName, Consumer<String> warnings) throws BadManifest {
     if (text.isBlank()) {
       throw new BadManifest("the file is empty");
     }
@@ -56,13 +61,13 @@ final class Manifest {
     var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + place);
     place(pod, hash, nodeName);
     PodDefaults.pod(pod);
-    pod.withObjectProperty("status").put("phase", "Pending");
+    pod.editStatus().setPhase(PodPhase.PENDING);
     // Pods that an earlier agent started must keep running. Pod-level resources could change their cgroup.
-    var resources = pod.withObjectProperty("spec").remove("resources");
-    if (resources != null && !resources.isEmpty()) {
+    if (!pod.spec().resources().isEmpty()) {
       warnings.accept("spec.resources has no effect in a static pod; set the resources of its containers instead");
     }
-    var errors = Rules.of(Release.LATEST).lenient().create(PodRules.POD, true, pod);
+    pod.editSpec().removeResources();
+    var errors = Rules.of(Release.LATEST).lenient().create(PodRules.POD, true, pod.tree());
     if (!errors.isEmpty()) {
       throw new BadManifest(
           errors.stream().map(each -> each.path() + ": " + each.body()).collect(Collectors.joining(", ")));
@@ -70,7 +75,7 @@ final class Manifest {
     return pod;
   }
 
-  private static ObjectNode decoded(String text) throws BadManifest {
+  private static Pod decoded(String text) throws BadManifest {
     var schema = Schema.load();
     var shape = schema.kind("v1", "Pod").orElseThrow().shape();
     try {
@@ -79,23 +84,24 @@ final class Manifest {
       if (!decoded.problems().isEmpty()) {
         throw new BadManifest(decoded.strictText());
       }
-      return decoded.object();
+      return Pod.of(decoded.object());
     } catch (Refusal unreadable) {
       throw new BadManifest(String.valueOf(unreadable.getMessage()));
     }
   }
 
-  private static void place(ObjectNode pod, String hash, String nodeName) {
-    var metadata = pod.withObjectProperty("metadata");
-    metadata.put("name", metadata.path("name").asText("") + "-" + nodeName).put("uid", hash);
-    if (metadata.path("namespace").asText("").isEmpty()) {
-      metadata.put("namespace", "default");
+  private static void place(Pod pod, String hash, String nodeName) {
+    var metadata = pod.editMetadata().setName(pod.name() + "-" + nodeName).setUid(hash);
+    if (metadata.namespace().isEmpty()) {
+      metadata.setNamespace("default");
     }
-    metadata.withObjectProperty("annotations").put(HASH, hash).put(SOURCE, "file");
-    var spec = pod.withObjectProperty("spec").put("nodeName", nodeName);
+    metadata.editAnnotations().put(HASH, hash);
+    metadata.editAnnotations().put(SOURCE, "file");
+    var spec = pod.editSpec().setNodeName(nodeName);
     // No taint drives a node's own pods away.
-    spec.withArrayProperty("tolerations").addObject().put("operator", "Exists").put("effect", "NoExecute");
-    pod.putObject("status").put("phase", "Pending");
+    spec.editTolerations()
+        .add(Toleration.empty().setOperator(TolerationOperator.EXISTS).setEffect(TaintEffect.NO_EXECUTE));
+    pod.setStatus(PodStatus.empty().setPhase(PodPhase.PENDING));
   }
 
   private static String hash(String text) {

@@ -1,8 +1,8 @@
 package dev.keelson.agent.pod.staticpod;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.TextFile;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,7 +50,7 @@ final class ManifestDirectory {
    *
    * @param read whether {@code pod} is what it says; else it is what it said before
    */
-  private record Known(Stamp stamp, boolean read, Optional<ObjectNode> pod) {}
+  private record Known(Stamp stamp, boolean read, Optional<Pod> pod) {}
 
   ManifestDirectory(Path place, String nodeName) {
     this.place = place;
@@ -58,7 +58,7 @@ final class ManifestDirectory {
   }
 
   /** The pods that are to run now. */
-  SortedMap<ObjectKey, ObjectNode> look() {
+  SortedMap<ObjectKey, Pod> look() {
     try {
       var now = new TreeMap<Path, Known>();
       for (var file : list()) {
@@ -99,7 +99,7 @@ final class ManifestDirectory {
     }
   }
 
-  private Optional<ObjectNode> read(Path file) throws IOException {
+  private Optional<Pod> read(Path file) throws IOException {
     byte[] content;
     try {
       content = TextFile.bytes(file);
@@ -119,8 +119,8 @@ final class ManifestDirectory {
     }
   }
 
-  private SortedMap<ObjectKey, ObjectNode> pods() {
-    var pods = new TreeMap<ObjectKey, ObjectNode>();
+  private SortedMap<ObjectKey, Pod> pods() {
+    var pods = new TreeMap<ObjectKey, Pod>();
     var places = new HashMap<ObjectKey, Path>();
     files.forEach((file, known) -> known.pod().ifPresent(pod -> {
       var key = ObjectKey.of(pod);

@@ -1,19 +1,20 @@
 package dev.keelson.agent.pod.staticpod;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,15 +35,15 @@ public final class MirrorPods implements AutoCloseable {
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
   private final ApiClient client;
-  private final Supplier<Optional<ObjectNode>> node;
+  private final Supplier<Optional<Node>> node;
   private final BiConsumer<ObjectKey, Report> reports;
   private final WorkQueue<ObjectKey> due;
-  private final Map<ObjectKey, ObjectNode> pods = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Pod> pods = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
-  private final Map<ObjectKey, ObjectNode> mirrors = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Pod> mirrors = new ConcurrentHashMap<>();
   private final Thread thread = Worker.thread("mirror-pods", this::work);
 
-  private MirrorPods(ApiClient client, Supplier<Optional<ObjectNode>> node, BiConsumer<ObjectKey, Report> reports,
+  private MirrorPods(ApiClient client, Supplier<Optional<Node>> node, BiConsumer<ObjectKey, Report> reports,
       InstantSource clock) {
     this.client = client;
     this.node = node;
@@ -56,7 +57,7 @@ public final class MirrorPods implements AutoCloseable {
    * @param node as the API has it, which owns the mirrors; empty while that is not known
    * @param reports write statuses of pods
    */
-  public static MirrorPods start(ApiClient client, Supplier<Optional<ObjectNode>> node,
+  public static MirrorPods start(ApiClient client, Supplier<Optional<Node>> node,
       BiConsumer<ObjectKey, Report> reports, InstantSource clock) {
     var mirrors = new MirrorPods(client, node, reports, clock);
     mirrors.thread.start();
@@ -64,11 +65,11 @@ public final class MirrorPods implements AutoCloseable {
   }
 
   /** Whether a pod of the API is only a copy. */
-  public static boolean isMirror(ObjectNode pod) {
-    return pod.path("metadata").path("annotations").has(MIRROR);
+  public static boolean isMirror(Pod pod) {
+    return pod.metadata().annotations().containsKey(MIRROR);
   }
 
-  void begin(ObjectNode pod) {
+  void begin(Pod pod) {
     var key = ObjectKey.of(pod);
     pods.put(key, pod);
     due.add(key);
@@ -86,11 +87,11 @@ public final class MirrorPods implements AutoCloseable {
   }
 
   /** Called by an informer. */
-  public void changed(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  public void changed(Optional<Pod> before, Optional<Pod> after) {
     before.or(() -> after).map(ObjectKey::of).ifPresent(key -> {
       after.ifPresentOrElse(mirror -> mirrors.put(key, mirror), () -> mirrors.remove(key));
       // A mirror's own status comes back as a change: there is nothing to do about that.
-      boolean news = before.isEmpty() || after.filter(now -> !now.path("metadata").has("deletionTimestamp")).isEmpty();
+      boolean news = before.isEmpty() || after.filter(now -> !now.isDeleting()).isEmpty();
       if (news || after.filter(Report::isOverruled).isPresent()) {
         due.add(key);
       }
@@ -145,42 +146,39 @@ public final class MirrorPods implements AutoCloseable {
     return true;
   }
 
-  private static boolean isOf(ObjectNode mirror, ObjectNode pod) {
-    var metadata = mirror.path("metadata");
-    return !metadata.has("deletionTimestamp")
-        && metadata.path("annotations").path(MIRROR).asText().equals(Metadata.uid(pod));
+  private static boolean isOf(Pod mirror, Pod pod) {
+    return !mirror.isDeleting() && mirror.annotation(MIRROR).equals(pod.uid());
   }
 
-  private void remove(ObjectKey key, ObjectNode mirror) {
-    client.deleteIfThere(ResourceTypes.PODS, key, Deletion.usual().graceSeconds(0).ifUid(Metadata.uid(mirror)));
+  private void remove(ObjectKey key, Pod mirror) {
+    client.deleteIfThere(Pod.TYPE, key, Deletion.usual().graceSeconds(0).ifUid(mirror.uid()));
     mirrors.remove(key, mirror);
   }
 
-  private boolean create(ObjectKey key, ObjectNode pod) {
+  private boolean create(ObjectKey key, Pod pod) {
     var owner = node.get();
     if (owner.isEmpty()) {
       return false;
     }
-    var created = client.create(ResourceTypes.PODS, key.namespace(), mirror(pod, owner.get()));
+    var created = client.create(Pod.TYPE, key.namespace(), mirror(pod, owner.get()));
     mirrors.putIfAbsent(key, created);
     report(key, created);
     return true;
   }
 
-  static ObjectNode mirror(ObjectNode pod, ObjectNode node) {
-    var mirror = pod.deepCopy();
-    var metadata = mirror.withObjectProperty("metadata");
-    var hash = metadata.remove("uid").asText();
-    metadata.withObjectProperty("annotations").put(MIRROR, hash);
-    metadata.putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Node")
-        .put("name", Metadata.name(node)).put("uid", Metadata.uid(node)).put("controller", true);
+  static Pod mirror(Pod pod, Node node) {
+    var mirror = pod.copy();
+    var metadata = mirror.editMetadata().removeUid();
+    metadata.editAnnotations().put(MIRROR, pod.uid());
+    metadata.setOwnerReferences(List.of(OwnerReference.empty().setApiVersion("v1").setKind("Node")
+        .setName(node.name()).setUid(node.uid()).setController(true)));
     return mirror;
   }
 
-  private void report(ObjectKey key, ObjectNode mirror) {
+  private void report(ObjectKey key, Pod mirror) {
     var report = newest.get(key);
     if (report != null) {
-      reports.accept(key, new Report(Metadata.uid(mirror), report.status(), false));
+      reports.accept(key, new Report(mirror.uid(), report.status(), false));
     }
   }
 

@@ -1,11 +1,9 @@
 package dev.keelson.agent.pod.staticpod;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,7 +29,7 @@ public final class StaticPods implements AutoCloseable {
   private final Optional<ManifestDirectory> manifests;
   private final MirrorPods mirrors;
   private final InstantSource clock;
-  private final Map<ObjectKey, ObjectNode> running = new HashMap<>();
+  private final Map<ObjectKey, Pod> running = new HashMap<>();
   private final Set<ObjectKey> ending = ConcurrentHashMap.newKeySet();
 
   /** The uids of running static pods, for recognising reports about them. */
@@ -48,7 +46,7 @@ public final class StaticPods implements AutoCloseable {
   /** Runs pods. Receives static pods in the same way as pods from an informer. */
   @FunctionalInterface
   public interface Runner {
-    void podChanged(Optional<ObjectNode> before, Optional<ObjectNode> after);
+    void podChanged(Optional<Pod> before, Optional<Pod> after);
   }
 
   /**
@@ -63,10 +61,8 @@ public final class StaticPods implements AutoCloseable {
   }
 
   /** Takes from a pod of the API the word that it is a node's own: those are always taken, and never evicted. */
-  public static void removeMirrorMark(ObjectNode pod) {
-    if (pod.path("metadata").path("annotations") instanceof ObjectNode annotations) {
-      annotations.remove(Manifest.SOURCE);
-    }
+  public static void removeMirrorMark(Pod pod) {
+    pod.metadata().annotations().remove(Manifest.SOURCE);
   }
 
   /** Passes on the existing pods before it returns, and watches the files from then on. */
@@ -97,25 +93,25 @@ public final class StaticPods implements AutoCloseable {
   }
 
   /** Starts and ends pods as far as possible now, so that {@code wanted} runs. */
-  void settle(SortedMap<ObjectKey, ObjectNode> wanted) {
+  void settle(SortedMap<ObjectKey, Pod> wanted) {
     Map.copyOf(running).forEach((key, pod) -> {
-      boolean stays = wanted.containsKey(key) && Metadata.uid(wanted.get(key)).equals(Metadata.uid(pod));
+      boolean stays = wanted.containsKey(key) && wanted.get(key).uid().equals(pod.uid());
       if (!stays && ending.add(key)) {
         runner.podChanged(Optional.of(pod), Optional.of(deleted(pod)));
       }
     });
     wanted.forEach((key, pod) -> {
       if (running.putIfAbsent(key, pod) == null) {
-        uids.add(Metadata.uid(pod));
+        uids.add(pod.uid());
         mirrors.begin(pod);
         runner.podChanged(Optional.empty(), Optional.of(pod));
       }
     });
   }
 
-  private ObjectNode deleted(ObjectNode pod) {
-    var deleted = pod.deepCopy();
-    deleted.withObjectProperty("metadata").put("deletionTimestamp", Times.seconds(clock.instant()));
+  private Pod deleted(Pod pod) {
+    var deleted = pod.copy();
+    deleted.editMetadata().setDeletionTimestamp(clock.instant());
     return deleted;
   }
 
@@ -123,7 +119,7 @@ public final class StaticPods implements AutoCloseable {
     var pod = running.remove(key);
     if (pod != null) {
       ending.remove(key);
-      uids.remove(Metadata.uid(pod));
+      uids.remove(pod.uid());
       runner.podChanged(Optional.of(pod), Optional.empty());
       mirrors.end(key);
     }

@@ -1,10 +1,6 @@
 package dev.keelson.agent.pod.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.agent.pod.ContainerRun;
-import dev.keelson.agent.pod.Phase;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.RestartAll;
 import dev.keelson.agent.pod.Signal.PodRejected;
@@ -13,7 +9,14 @@ import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.PodReadinessGate;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,7 +24,7 @@ import java.util.stream.Stream;
 /** Computes the conditions of a pod, in kubelet's order and with its reasons. */
 final class PodConditions {
   private final PodRun run;
-  private final JsonNode pod;
+  private final Pod pod;
   private final ConditionList list;
 
   /**
@@ -30,13 +33,13 @@ final class PodConditions {
    * @param pod as the API has it, with conditions that others write
    * @param before the status that was reported before
    */
-  PodConditions(PodRun run, JsonNode pod, JsonNode before, Instant now) {
+  PodConditions(PodRun run, Pod pod, PodStatus before, Instant now) {
     this.run = run;
     this.pod = pod;
-    this.list = new ConditionList(JsonNodeFactory.instance.arrayNode(), before, now);
+    this.list = new ConditionList(new ArrayList<>(), before, now);
   }
 
-  ArrayNode all() {
+  List<PodCondition> all() {
     add("PodReadyToStartContainers", run.isSandboxed(), "", "");
     initialised();
     ready();
@@ -64,11 +67,11 @@ final class PodConditions {
   }
 
   private String endReason() {
-    return run.phase() == Phase.SUCCEEDED ? "PodCompleted" : "PodFailed";
+    return run.phase() == PodPhase.SUCCEEDED ? "PodCompleted" : "PodFailed";
   }
 
   private void initialised() {
-    if (run.phase() == Phase.SUCCEEDED) {
+    if (run.phase() == PodPhase.SUCCEEDED) {
       add("Initialized", true, "PodCompleted", "");
       return;
     }
@@ -85,11 +88,11 @@ final class PodConditions {
       add("Ready", false, "NodeShutdown", "The node is shutting down.");
       return;
     }
-    var missing = pod.path("spec").path("readinessGates").valueStream()
-        .map(gate -> gate.path("conditionType").asText())
-        .filter(type -> !ConditionList.find(pod.path("status"), type).path("status").asText().equals("True"))
+    var missing = pod.spec().readinessGates().stream()
+        .map(PodReadinessGate::conditionType)
+        .filter(type -> !pod.status().isTrue(type))
         .map(type -> "corresponding condition of pod readiness gate \"" + type + "\" "
-            + (ConditionList.find(pod.path("status"), type).isMissingNode() ? "does not exist." : "is not true."))
+            + (pod.status().condition(type).isEmpty() ? "does not exist." : "is not true."))
         .collect(Collectors.joining(", "));
     if (unready().isEmpty() && !missing.isEmpty() && !(run.stage() instanceof Ended)) {
       add("Ready", false, "ReadinessGatesNotReady", missing);
@@ -122,6 +125,6 @@ final class PodConditions {
   }
 
   private void add(String type, boolean holds, String reason, String message) {
-    list.add(type, holds, reason, message, pod.path("metadata").path("generation").asLong());
+    list.add(type, holds, reason, message, pod.metadata().generation());
   }
 }

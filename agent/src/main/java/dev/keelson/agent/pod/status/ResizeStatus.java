@@ -1,12 +1,13 @@
 package dev.keelson.agent.pod.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.resize.PodResize;
 import dev.keelson.agent.pod.resize.PodSize;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,22 +19,20 @@ public final class ResizeStatus {
   private ResizeStatus() {}
 
   /**
-   * Changes {@code status}, which {@link PodStatus} has written.
+   * Changes {@code status}, which {@link PodStatuses} has written.
    *
    * @param pod with its allocated size
    * @param before what was reported before
    */
-  public static void addTo(
-      ObjectNode status, PodResize resize, PodRun run, ObjectNode pod, JsonNode before, Instant now) {
+  public static void addTo(PodStatus status, PodResize resize, PodRun run, Pod pod, PodStatus before, Instant now) {
     if (run.isStillborn()) {
       return;
     }
-    for (var list : List.of("initContainerStatuses", "containerStatuses")) {
-      status.path(list).forEach(each -> container((ObjectNode) each, resize, run));
-    }
+    status.initContainerStatuses().forEach(each -> container(each, resize, run));
+    status.containerStatuses().forEach(each -> container(each, resize, run));
     pod(status, resize, pod);
     if (!run.hasEnded()) {
-      var conditions = new ConditionList(status.withArrayProperty("conditions"), before, now);
+      var conditions = new ConditionList(status.editConditions(), before, now);
       resize.pending().ifPresent(pending -> conditions.add(
           PodResize.PENDING, true, pending.why().reason(), pending.why().message(), pending.generation()));
       resize.progress().ifPresent(progress -> conditions.add(PodResize.IN_PROGRESS, true,
@@ -42,31 +41,31 @@ public final class ResizeStatus {
   }
 
   /** Even empty {@code resources} are reported: they tell the API server that this node can resize. */
-  private static void container(ObjectNode status, PodResize resize, PodRun run) {
-    var name = status.path("name").asText();
-    setUnlessEmpty(status, "allocatedResources", resize.allocated().container(name).path("requests"));
+  private static void container(ContainerStatus status, PodResize resize, PodRun run) {
+    var name = status.name();
+    var requests = resize.allocated().container(name).requests();
+    if (!requests.isEmpty()) {
+      status.setAllocatedResources(requests);
+    }
     run.containers().stream().filter(each -> each.name().equals(name)).findFirst()
-        .ifPresent(container -> status.set("resources", resize.actuated(container).container(name)));
+        .ifPresent(container -> status.setResources(resize.actuated(container).container(name)));
   }
 
   /** Without the pod's overhead, which readers add themselves. */
-  private static void pod(ObjectNode status, PodResize resize, ObjectNode pod) {
-    var allocated = PodAmounts.bareRequests(pod.path("spec"));
-    setUnlessEmpty(status, "allocatedResources", allocated.tree());
+  private static void pod(PodStatus status, PodResize resize, Pod pod) {
+    var allocated = PodAmounts.bareRequests(pod.spec());
+    if (!allocated.isEmpty()) {
+      status.setAllocatedResources(allocated.byName());
+    }
     boolean same = resize.actuated().equals(resize.allocated());
-    var spec = (same ? pod : resize.actuated().applyTo(pod)).path("spec");
+    var spec = (same ? pod : resize.actuated().applyTo(pod)).spec();
     var limited = PodSize.RESIZABLE.stream().filter(each -> PodAmounts.cgroupLimit(spec, each).isPresent()).toList();
-    var resources = status.objectNode();
-    setUnlessEmpty(resources, "limits", PodAmounts.limitsOf(spec).over(
-        limited.isEmpty() ? Amounts.NONE : PodAmounts.bareLimits(spec).only(limited)).tree());
-    setUnlessEmpty(resources, "requests", PodAmounts.requestsOf(spec).over(
-        (same ? allocated : PodAmounts.bareRequests(spec)).only(PodSize.RESIZABLE)).tree());
-    setUnlessEmpty(status, "resources", resources);
-  }
-
-  private static void setUnlessEmpty(ObjectNode owner, String field, JsonNode value) {
-    if (!value.isEmpty()) {
-      owner.set(field, value);
+    var limits =
+        PodAmounts.limitsOf(spec).over(limited.isEmpty() ? Amounts.NONE : PodAmounts.bareLimits(spec).only(limited));
+    var requests =
+        PodAmounts.requestsOf(spec).over((same ? allocated : PodAmounts.bareRequests(spec)).only(PodSize.RESIZABLE));
+    if (!limits.isEmpty() || !requests.isEmpty()) {
+      status.editResources().setLimits(limits.byName()).setRequests(requests.byName()).omitEmpty();
     }
   }
 }

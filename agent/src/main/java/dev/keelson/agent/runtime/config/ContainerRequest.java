@@ -1,7 +1,5 @@
 package dev.keelson.agent.runtime.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.pod.environment.ConfigFailure;
@@ -20,7 +18,9 @@ import dev.keelson.agent.runtime.cri.proto.Signal;
 import dev.keelson.agent.runtime.cri.proto.UserNamespace;
 import dev.keelson.agent.volume.BlockDevice;
 import dev.keelson.agent.volume.MountPoint;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.VolumeMount;
 import java.util.List;
 import java.util.Map;
 
@@ -32,11 +32,8 @@ import java.util.Map;
  * @param imageId the image that was found under the container's name for it
  */
 public record ContainerRequest(
-    ObjectNode pod, JsonNode container, int attempt, String imageId, Map<String, String> environment,
+    Pod pod, Container container, int attempt, String imageId, Map<String, String> environment,
     List<MountPoint> mounts) {
-  private static final List<String> PRIVATE_VOLUMES =
-      List.of("emptyDir", "configMap", "secret", "downwardAPI", "projected");
-
   /** The log's path below the pod's directory of logs. */
   public static String log(String container, int attempt) {
     return container + "/" + attempt + ".log";
@@ -44,28 +41,28 @@ public record ContainerRequest(
 
   public ContainerConfig config(LinuxContainerSecurityContext security, ContainerResources resources)
       throws ConfigFailure {
-    var name = container.path("name").asText();
+    var name = container.name();
     var config = ContainerConfig.newBuilder()
         .setMetadata(ContainerMetadata.newBuilder().setName(name).setAttempt(attempt))
         .setImage(ImageSpec.newBuilder().setImage(imageId))
-        .addAllCommand(Environment.expand(container.path("command"), environment))
-        .addAllArgs(Environment.expand(container.path("args"), environment))
-        .setWorkingDir(container.path("workingDir").asText(""))
+        .addAllCommand(Environment.expand(container.command(), environment))
+        .addAllArgs(Environment.expand(container.args(), environment))
+        .setWorkingDir(container.workingDir())
         .putLabels(Labels.CONTAINER_NAME, name)
-        .putLabels(Labels.POD_NAME, Metadata.name(pod))
-        .putLabels(Labels.POD_NAMESPACE, Metadata.namespace(pod))
-        .putLabels(Labels.POD_UID, Metadata.uid(pod))
-        .putAnnotations(Labels.IMAGE, container.path("image").asText())
+        .putLabels(Labels.POD_NAME, pod.name())
+        .putLabels(Labels.POD_NAMESPACE, pod.namespace())
+        .putLabels(Labels.POD_UID, pod.uid())
+        .putAnnotations(Labels.IMAGE, container.image())
         .setStopSignal(stopSignal())
         .setLogPath(log(name, attempt))
-        .setStdin(container.path("stdin").asBoolean(false))
-        .setStdinOnce(container.path("stdinOnce").asBoolean(false))
-        .setTty(container.path("tty").asBoolean(false))
+        .setStdin(container.stdin())
+        .setStdinOnce(container.stdinOnce())
+        .setTty(container.tty())
         .setLinux(LinuxContainerConfig.newBuilder().setSecurityContext(security).setResources(limits(resources)));
-    if (container.path("lifecycle").has("preStop")) {
-      config.putAnnotations(Labels.PRE_STOP, container.path("lifecycle").path("preStop").toString());
-      if (container.has("ports")) {
-        config.putAnnotations(Labels.PORTS, container.path("ports").toString());
+    if (container.lifecycle().hasPreStop()) {
+      config.putAnnotations(Labels.PRE_STOP, container.lifecycle().preStop().toString());
+      if (container.hasPorts()) {
+        config.putAnnotations(Labels.PORTS, container.ports().json().toString());
       }
     }
     environment.forEach((key, value) -> config.addEnvs(
@@ -80,7 +77,7 @@ public record ContainerRequest(
 
   /** CRI writes {@code SIGRTMIN+1} as {@code SIGRTMINPLUS1}. Without a known name, the image's signal is sent. */
   private Signal stopSignal() {
-    var name = container.path("lifecycle").path("stopSignal").asText("").replace("+", "PLUS").replace("-", "MINUS");
+    var name = container.lifecycle().stopSignalText().replace("+", "PLUS").replace("-", "MINUS");
     var known = Signal.getDescriptor().findValueByName("SIGNAL_" + name);
     return known == null ? Signal.SIGNAL_RUNTIME_DEFAULT : Signal.valueOf(known);
   }
@@ -100,11 +97,12 @@ public record ContainerRequest(
    * hostPath volumes and claims are shared with the node or with other pods.
    */
   private boolean isPrivate(MountPoint point) {
-    var names = container.path("volumeMounts").valueStream()
-        .filter(mount -> point.containerPath().equals(absolute(mount.path("mountPath").asText())))
-        .map(mount -> mount.path("name").asText()).toList();
-    return pod.path("spec").path("volumes").valueStream().filter(volume -> names.contains(volume.path("name").asText()))
-        .allMatch(volume -> PRIVATE_VOLUMES.stream().anyMatch(volume::has));
+    var names = container.volumeMounts().stream()
+        .filter(mount -> point.containerPath().equals(absolute(mount.mountPath())))
+        .map(VolumeMount::name).toList();
+    return pod.spec().volumes().stream().filter(volume -> names.contains(volume.name()))
+        .allMatch(volume -> volume.hasEmptyDir() || volume.hasConfigMap() || volume.hasSecret()
+            || volume.hasDownwardAPI() || volume.hasProjected());
   }
 
   public static ContainerConfig withBlockDevices(ContainerConfig config, List<BlockDevice> devices) {
@@ -123,7 +121,7 @@ public record ContainerRequest(
         .setReadonly(point.readOnly()).setRecursiveReadOnly(point.recursiveReadOnly())
         .setSelinuxRelabel(isPrivate(point))
         .setPropagation(switch (point.propagation()) {
-          case NONE -> MountPropagation.PROPAGATION_PRIVATE;
+          case NONE, UNSET, UNRECOGNIZED -> MountPropagation.PROPAGATION_PRIVATE;
           case HOST_TO_CONTAINER -> MountPropagation.PROPAGATION_HOST_TO_CONTAINER;
           case BIDIRECTIONAL -> MountPropagation.PROPAGATION_BIDIRECTIONAL;
         });

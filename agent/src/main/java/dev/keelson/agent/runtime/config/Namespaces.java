@@ -1,20 +1,20 @@
 package dev.keelson.agent.runtime.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.runtime.cri.proto.NamespaceMode;
 import dev.keelson.agent.runtime.cri.proto.NamespaceOption;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.Optional;
 
 /** Which of the node's namespaces a pod uses, and which its containers share. */
 public final class Namespaces {
   private Namespaces() {}
 
-  public static NamespaceOption of(JsonNode spec) {
+  public static NamespaceOption of(PodSpec spec) {
     return NamespaceOption.newBuilder()
-        .setNetwork(spec.path("hostNetwork").asBoolean(false) ? NamespaceMode.NODE : NamespaceMode.POD)
-        .setIpc(spec.path("hostIPC").asBoolean(false) ? NamespaceMode.NODE : NamespaceMode.POD)
+        .setNetwork(spec.hostNetwork() ? NamespaceMode.NODE : NamespaceMode.POD)
+        .setIpc(spec.hostIPC() ? NamespaceMode.NODE : NamespaceMode.POD)
         .setPid(processes(spec))
         .build();
   }
@@ -25,7 +25,7 @@ public final class Namespaces {
    * @param target the container whose processes it is to see
    * @throws ConfigFailure if the sandbox lacks the user namespace that the pod asks for
    */
-  public static NamespaceOption of(JsonNode spec, PodSandboxConfig sandbox, Optional<String> target)
+  public static NamespaceOption of(PodSpec spec, PodSandboxConfig sandbox, Optional<String> target)
       throws ConfigFailure {
     var namespaces = of(spec).toBuilder();
     target.ifPresent(id -> namespaces.setPid(NamespaceMode.TARGET).setTargetId(id));
@@ -39,14 +39,14 @@ public final class Namespaces {
     return namespaces.build();
   }
 
-  public static boolean hasOwnUsers(JsonNode spec) {
-    return !spec.path("hostUsers").asBoolean(true);
+  public static boolean hasOwnUsers(PodSpec spec) {
+    return !spec.hostUsers().orElse(true);
   }
 
-  private static NamespaceMode processes(JsonNode spec) {
-    if (spec.path("hostPID").asBoolean(false)) {
+  private static NamespaceMode processes(PodSpec spec) {
+    if (spec.hostPID()) {
       return NamespaceMode.NODE;
     }
-    return spec.path("shareProcessNamespace").asBoolean(false) ? NamespaceMode.POD : NamespaceMode.CONTAINER;
+    return spec.shareProcessNamespace().orElse(false) ? NamespaceMode.POD : NamespaceMode.CONTAINER;
   }
 }

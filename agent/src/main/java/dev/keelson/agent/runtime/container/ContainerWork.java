@@ -1,7 +1,5 @@
 package dev.keelson.agent.runtime.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.GroupsPolicy;
 import dev.keelson.agent.device.CdiSpecs;
 import dev.keelson.agent.device.DeviceFailure;
@@ -18,14 +16,15 @@ import dev.keelson.agent.runtime.config.Labels;
 import dev.keelson.agent.runtime.config.Namespaces;
 import dev.keelson.agent.runtime.config.PluginEdits;
 import dev.keelson.agent.runtime.config.SandboxConfig;
-import dev.keelson.agent.runtime.config.SecurityContext;
+import dev.keelson.agent.runtime.config.SecurityOptions;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.ContainerState;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.runtime.cri.proto.Image;
 import dev.keelson.agent.runtime.gc.LogLinks;
 import dev.keelson.agent.volume.VolumeFailure;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,14 +114,14 @@ public final class ContainerWork {
    * @param target the container whose processes it can see
    * @param starting gets its id before its postStart hook runs
    */
-  public Started begin(ObjectNode pod, JsonNode container, int attempt, Sandbox sandbox, Optional<String> target,
+  public Started begin(Pod pod, Container container, int attempt, Sandbox sandbox, Optional<String> target,
       Consumer<String> starting) throws StartFailure, InterruptedException {
     var image = image(container);
     var id = create(new Place(pod, attempt, sandbox, target), container, image);
     var instance = instance(id, container, image);
     start(id, instance);
     var startedAt = clock.instant();
-    link(pod, container.path("name").asText(), id, attempt, sandbox);
+    link(pod, container.name(), id, attempt, sandbox);
     starting.accept(id);
     try {
       podDependencies.hooks().postStart(pod, container, id, sandbox.address());
@@ -132,7 +131,7 @@ public final class ContainerWork {
     return new Started(id, instance, startedAt, Optional.empty());
   }
 
-  private void link(ObjectNode pod, String container, String id, int attempt, Sandbox sandbox) {
+  private void link(Pod pod, String container, String id, int attempt, Sandbox sandbox) {
     var log = Path.of(sandbox.config().getLogDirectory(), ContainerRequest.log(container, attempt));
     try {
       LogLinks.of(settings.logs()).add(pod, container, id, log);
@@ -172,12 +171,12 @@ public final class ContainerWork {
   }
 
   /** Adopts a container that an earlier agent started. */
-  public Started found(JsonNode container, String id) throws StartFailure {
+  public Started found(Container container, String id) throws StartFailure {
     return new Started(id, instance(id, container, image(container)), clock.instant(), Optional.empty());
   }
 
-  private Image image(JsonNode container) throws StartFailure {
-    var name = container.path("image").asText();
+  private Image image(Container container) throws StartFailure {
+    var name = container.image();
     try {
       return podDependencies.cri().images().find(name)
           .orElseThrow(() -> new StartFailure("CreateContainerError", "image \"" + name + "\" is no longer present"));
@@ -186,25 +185,25 @@ public final class ContainerWork {
     }
   }
 
-  private record Place(ObjectNode pod, int attempt, Sandbox sandbox, Optional<String> target) {}
+  private record Place(Pod pod, int attempt, Sandbox sandbox, Optional<String> target) {}
 
-  private String create(Place place, JsonNode container, Image image) throws StartFailure, InterruptedException {
+  private String create(Place place, Container container, Image image) throws StartFailure, InterruptedException {
     var pod = place.pod();
     var sandbox = place.sandbox();
-    require(Metadata.uid(pod), sandbox.config().getMetadata().getUid());
+    require(pod.uid(), sandbox.config().getMetadata().getUid());
     try {
       var addresses = new Addresses(sandbox.addresses(), settings.nodeAddresses());
       requireGroupsPolicy(pod);
       var volumes = podDependencies.volumes();
       var own = podDependencies.environment().of(pod, container, addresses, volumes.envFiles(pod));
-      var edits = new PluginEdits(podDependencies.pluginDevices().beforeStart(pod, container.path("name").asText()));
+      var edits = new PluginEdits(podDependencies.pluginDevices().beforeStart(pod, container.name()));
       var environment = edits.environment(own);
       var mounts = new ArrayList<>(new ImageMounts(podDependencies.cri()).resolve(
           recursiveMounts.resolve(volumes.mounts(pod, container, environment), container, sandbox.id())));
       mounts.addAll(files.mounts(pod, container, place.attempt(), sandbox.addresses()));
       var order = new ContainerRequest(pod, container, place.attempt(), image.getId(), environment, mounts);
       var config = order.config(
-          SecurityContext.of(Namespaces.of(pod.path("spec"), sandbox.config(), place.target()), pod, container, image,
+          SecurityOptions.of(Namespaces.of(pod.spec(), sandbox.config(), place.target()), pod, container, image,
               settings.seccompDefault()),
           podDependencies.cgroups().resources(pod, container, settings.memoryBytes()));
       var withDevices = new CdiDevices(podDependencies.cri(), CdiSpecs.HERE)
@@ -221,7 +220,7 @@ public final class ContainerWork {
     } catch (VolumeFailure failed) {
       throw new StartFailure("CreateContainerConfigError", failed.text());
     } catch (CriFailure failed) {
-      removeNamesake(place, container.path("name").asText());
+      removeNamesake(place, container.name());
       throw new StartFailure("CreateContainerError", failed.text());
     } catch (IOException failed) {
       throw new StartFailure("CreateContainerError", failed.toString());
@@ -229,7 +228,7 @@ public final class ContainerWork {
   }
 
   /** Admission checks this too, but not for a pod that ran before the runtime or the agent was replaced. */
-  private void requireGroupsPolicy(ObjectNode pod) throws ConfigFailure, CriFailure {
+  private void requireGroupsPolicy(Pod pod) throws ConfigFailure, CriFailure {
     if (GroupsPolicy.isStrict(pod) && !new RuntimeState(podDependencies.cri().status()).hasGroupsPolicy()) {
       throw new ConfigFailure(GroupsPolicy.UNSUPPORTED);
     }
@@ -239,7 +238,7 @@ public final class ContainerWork {
    * A container that was created without this process learning of it still has the name, which the next attempt needs.
    */
   private void removeNamesake(Place place, String name) throws InterruptedException {
-    var uid = Metadata.uid(place.pod());
+    var uid = place.pod().uid();
     try {
       for (var each : podDependencies.cri().containers().list()) {
         if (each.getLabelsMap().getOrDefault(Labels.POD_UID, "").equals(uid)
@@ -252,9 +251,9 @@ public final class ContainerWork {
     }
   }
 
-  private Instance instance(String id, JsonNode container, Image image) {
+  private Instance instance(String id, Container container, Image image) {
     var digest = image.getRepoDigestsList().stream().findFirst().orElse(image.getId());
-    var name = image.getRepoTagsList().stream().findFirst().orElse(container.path("image").asText());
+    var name = image.getRepoTagsList().stream().findFirst().orElse(container.image());
     var status = statusIfKnown(id);
     var user = Optional.of(status.getUser().getLinux()).filter(_ -> status.getUser().hasLinux())
         .map(linux -> new ContainerUser(linux.getUid(), linux.getGid(), linux.getSupplementalGroupsList()));
@@ -276,16 +275,16 @@ public final class ContainerWork {
    *
    * @param hookFailed is called if the preStop hook fails; the container is stopped all the same
    */
-  public void halt(ObjectNode pod, JsonNode container, String id, String address, Duration grace,
+  public void halt(Pod pod, Container container, String id, String address, Duration grace,
       Consumer<HookFailure> hookFailed) throws CriFailure, InterruptedException {
     var begun = clock.instant();
     end(id, preStop(pod, container, id, address, grace, hookFailed) ? left(grace, begun) : grace);
   }
 
   /** Runs the container's preStop hook for at most {@code grace}; returns whether there was one to run. */
-  public boolean preStop(ObjectNode pod, JsonNode container, String id, String address, Duration grace,
+  public boolean preStop(Pod pod, Container container, String id, String address, Duration grace,
       Consumer<HookFailure> hookFailed) throws InterruptedException {
-    if (!grace.isPositive() || !container.path("lifecycle").has("preStop") || !runs(id)) {
+    if (!grace.isPositive() || !container.lifecycle().hasPreStop() || !runs(id)) {
       return false;
     }
     try {
@@ -328,7 +327,7 @@ public final class ContainerWork {
   }
 
   /** How it ended; empty while it runs. */
-  public Optional<End> ended(ObjectNode pod, JsonNode container, String id) throws CriFailure {
+  public Optional<End> ended(Pod pod, Container container, String id) throws CriFailure {
     ContainerStatus status;
     try {
       status = podDependencies.cri().containers().status(id);
@@ -338,7 +337,7 @@ public final class ContainerWork {
       }
       throw failed;
     }
-    require(container.path("name").asText(), status.getMetadata().getName());
+    require(container.name(), status.getMetadata().getName());
     return switch (status.getState()) {
       case CONTAINER_EXITED -> Optional.of(new End(status.getExitCode(), reason(pod, status),
           files.lastWords(pod, container, status), time(status.getStartedAt()), time(status.getFinishedAt())));
@@ -352,7 +351,7 @@ public final class ContainerWork {
   }
 
   /** Returns how a stopped container exited, and removes it. Its log stays. */
-  public End collect(ObjectNode pod, JsonNode container, String id) throws CriFailure, InterruptedException {
+  public End collect(Pod pod, Container container, String id) throws CriFailure, InterruptedException {
     var end = new AtomicReference<>(UNKNOWN);
     retries.until("get the status of container " + id, () -> ended(pod, container, id).ifPresent(end::set));
     remove(id);
@@ -366,7 +365,7 @@ public final class ContainerWork {
     }
   }
 
-  private String reason(ObjectNode pod, ContainerStatus status) {
+  private String reason(Pod pod, ContainerStatus status) {
     boolean counted = status.getExitCode() == Termination.KILLED
         && podDependencies.cgroups().wasOomKilled(pod, status.getMetadata().getName(), status.getId());
     return counted || status.getReason().equals("OOMKilled") ? "OOMKilled" : "";

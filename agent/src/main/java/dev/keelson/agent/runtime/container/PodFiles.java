@@ -1,12 +1,12 @@
 package dev.keelson.agent.runtime.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.HostsFile;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.volume.MountPoint;
-import dev.keelson.agent.volume.Propagation;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.MountPropagationMode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.TerminationMessagePolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -31,10 +31,9 @@ final class PodFiles {
     this.settings = settings;
   }
 
-  List<MountPoint> mounts(ObjectNode pod, JsonNode container, int attempt, List<String> addresses) throws IOException {
+  List<MountPoint> mounts(Pod pod, Container container, int attempt, List<String> addresses) throws IOException {
     var mounts = new ArrayList<MountPoint>();
-    var taken = container.path("volumeMounts").findValuesAsText("mountPath");
-    if (!taken.contains(HOSTS.toString())) {
+    if (container.volumeMounts().stream().noneMatch(mount -> mount.mountPath().equals(HOSTS.toString()))) {
       var hosts = Files.createDirectories(directory(pod)).resolve("etc-hosts");
       // The node's file may be in any encoding. ISO 8859-1 passes its bytes through, and the rest is ASCII.
       var own = Files.exists(HOSTS) ? Files.readString(HOSTS, StandardCharsets.ISO_8859_1) : "";
@@ -42,33 +41,34 @@ final class PodFiles {
       Files.setPosixFilePermissions(hosts, PosixFilePermissions.fromString("rw-r--r--"));
       mounts.add(mount(HOSTS.toString(), hosts));
     }
-    var message = message(pod, container.path("name").asText(), attempt);
+    var message = message(pod, container.name(), attempt);
     Files.createDirectories(message.getParent());
     // Messages count as ephemeral storage, and those of older attempts are never read again.
-    Files.deleteIfExists(message(pod, container.path("name").asText(), attempt - 2));
+    Files.deleteIfExists(message(pod, container.name(), attempt - 2));
     Files.write(message, new byte[0]);
     // The container may run as any user, and has to write to it.
     Files.setPosixFilePermissions(message, PosixFilePermissions.fromString("rw-rw-rw-"));
-    mounts.add(mount(container.path("terminationMessagePath").asText(MESSAGE_PATH), message));
+    var path = container.hasTerminationMessagePath() ? container.terminationMessagePath() : MESSAGE_PATH;
+    mounts.add(mount(path, message));
     return mounts;
   }
 
   private static MountPoint mount(String path, Path file) {
-    return new MountPoint(path, file.toString(), false, false, Propagation.NONE);
+    return new MountPoint(path, file.toString(), false, false, MountPropagationMode.NONE);
   }
 
-  private Path directory(ObjectNode pod) {
-    return settings.pods().resolve(Metadata.uid(pod));
+  private Path directory(Pod pod) {
+    return settings.pods().resolve(pod.uid());
   }
 
-  private Path message(ObjectNode pod, String container, int attempt) {
+  private Path message(Pod pod, String container, int attempt) {
     return directory(pod).resolve("containers").resolve(container).resolve(Integer.toString(attempt));
   }
 
   /** What a container left in its file, or with {@code FallbackToLogsOnError} the end of its log. */
-  String lastWords(ObjectNode pod, JsonNode container, ContainerStatus status) {
+  String lastWords(Pod pod, Container container, ContainerStatus status) {
     var text = tail(message(pod, status.getMetadata().getName(), status.getMetadata().getAttempt()));
-    boolean log = container.path("terminationMessagePolicy").asText("").equals("FallbackToLogsOnError");
+    boolean log = container.terminationMessagePolicy() == TerminationMessagePolicy.FALLBACK_TO_LOGS_ON_ERROR;
     if (text.isEmpty() && log && status.getExitCode() != 0) {
       return LogTail.read(Path.of(status.getLogPath()));
     }

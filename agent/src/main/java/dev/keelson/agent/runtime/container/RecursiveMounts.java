@@ -1,13 +1,14 @@
 package dev.keelson.agent.runtime.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.agent.node.NodeRuntimeHandler;
+import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.runtime.cri.proto.Mount;
 import dev.keelson.agent.volume.MountPoint;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.VolumeMount;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,14 +25,14 @@ final class RecursiveMounts {
    *
    * @throws ConfigFailure if a mount has to be recursive and cannot be
    */
-  List<MountPoint> resolve(List<MountPoint> mounts, JsonNode container, String sandboxId)
+  List<MountPoint> resolve(List<MountPoint> mounts, Container container, String sandboxId)
       throws ConfigFailure, CriFailure {
     if (mounts.stream().noneMatch(MountPoint::recursiveReadOnly) || areSupported(sandboxId)) {
       return mounts;
     }
     var required = asking(container, "Enabled").findFirst();
     if (required.isPresent()) {
-      throw new ConfigFailure("volume \"" + required.get().path("name").asText() + "\" requested recursive read-only"
+      throw new ConfigFailure("volume \"" + required.get().name() + "\" requested recursive read-only"
           + " mode, but it is not supported by the runtime: use containerd 2.0 or later, or IfPossible");
     }
     return mounts.stream().map(MountPoint::notRecursive).toList();
@@ -39,17 +40,17 @@ final class RecursiveMounts {
 
   private boolean areSupported(String sandboxId) throws CriFailure {
     var name = cri.sandboxes().status(sandboxId).getRuntimeHandler();
-    return new RuntimeState(cri.status()).handler(name).filter(NodeRuntimeHandler::recursiveReadOnlyMounts).isPresent();
+    return new RuntimeState(cri.status()).handler(name).filter(HandlerFeatures::recursiveReadOnlyMounts).isPresent();
   }
 
   /** Whether the container's mounts with {@code IfPossible} are recursive. */
-  static boolean werePossible(JsonNode container, ContainerStatus status) {
+  static boolean werePossible(Container container, ContainerStatus status) {
     return asking(container, "IfPossible").findAny().isPresent()
         && status.getMountsList().stream().anyMatch(Mount::getRecursiveReadOnly);
   }
 
-  private static Stream<JsonNode> asking(JsonNode container, String mode) {
-    return container.path("volumeMounts").valueStream()
-        .filter(mount -> mount.path("recursiveReadOnly").asText("").equals(mode));
+  private static Stream<VolumeMount> asking(Container container, String mode) {
+    return container.volumeMounts().stream()
+        .filter(mount -> mount.recursiveReadOnly().orElse("").equals(mode));
   }
 }

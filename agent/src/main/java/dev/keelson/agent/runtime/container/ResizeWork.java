@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime.container;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
@@ -11,6 +10,7 @@ import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class ResizeWork {
    * @param pod with the new size
    * @param ids of the containers to update, by name
    */
-  public ResizeResult resize(ObjectNode pod, Map<String, String> ids) {
+  public ResizeResult resize(Pod pod, Map<String, String> ids) {
     var updates = new TreeMap<>(ids).entrySet().stream()
         .map(each -> new Update(each.getKey(), each.getValue(), resources(pod, each.getKey()))).toList();
     var updated = new HashSet<String>();
@@ -71,7 +71,7 @@ public final class ResizeWork {
     return new ResizeResult(updated, errors.isEmpty() ? Optional.empty() : Optional.of(aggregate(errors)));
   }
 
-  private ContainerResources resources(ObjectNode pod, String name) {
+  private ContainerResources resources(Pod pod, String name) {
     return cgroups.resources(pod, ResourceFields.container(pod, name).orElseThrow(), machineMemoryBytes);
   }
 
@@ -93,9 +93,9 @@ public final class ResizeWork {
   }
 
   /** With cgroup v2, the kernel would accept such a limit and kill the container. */
-  private Optional<String> memoryInUse(ObjectNode pod, List<Update> updates) throws IOException {
+  private Optional<String> memoryInUse(Pod pod, List<Update> updates) throws IOException {
     var errors = new ArrayList<String>();
-    long ofPod = PodAmounts.cgroupLimit(pod.path("spec"), "memory").map(Quantity::value).orElse(0L);
+    long ofPod = PodAmounts.cgroupLimit(pod.spec(), "memory").map(Quantity::value).orElse(0L);
     cgroups.usage(pod).flatMap(usage -> belowUsage("pod", ofPod, usage.memory())).ifPresent(errors::add);
     var usages = cgroups.containerUsages(pod);
     for (var update : updates) {
@@ -118,12 +118,12 @@ public final class ResizeWork {
   }
 
   /** Makes room in the pod's cgroup for a container that is created with the pod's size. */
-  public void widen(ObjectNode pod) throws IOException {
+  public void widen(Pod pod) throws IOException {
     cgroups.widen(pod);
   }
 
   /** Whether the cgroup of a container has other limits than {@code pod} says. */
-  public boolean differs(ObjectNode pod, String name, String id) throws IOException {
+  public boolean differs(Pod pod, String name, String id) throws IOException {
     return cgroups.differs(pod, id, resources(pod, name));
   }
 }

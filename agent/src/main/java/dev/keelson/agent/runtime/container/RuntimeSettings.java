@@ -1,8 +1,7 @@
 package dev.keelson.agent.runtime.container;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.environment.NodeResolvers;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -34,7 +33,7 @@ public record RuntimeSettings(
   }
 
   /** The directory with the logs of a pod's containers. */
-  public Path logsOf(ObjectNode pod) {
-    return logs.resolve(Metadata.namespace(pod) + "_" + Metadata.name(pod) + "_" + Metadata.uid(pod));
+  public Path logsOf(Pod pod) {
+    return logs.resolve(pod.namespace() + "_" + pod.name() + "_" + pod.uid());
   }
 }

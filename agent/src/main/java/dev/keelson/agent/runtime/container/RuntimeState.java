@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime.container;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.agent.node.NodeRuntimeHandler;
+import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.runtime.cri.proto.RuntimeCondition;
 import dev.keelson.agent.runtime.cri.proto.StatusResponse;
 import java.util.Comparator;
@@ -48,15 +48,15 @@ public record RuntimeState(StatusResponse response) {
   }
 
   /** Sorted by name. containerd 1.x lists none, so they are taken from its configuration if the status is verbose. */
-  public List<NodeRuntimeHandler> handlers() {
+  public List<HandlerFeatures> handlers() {
     var handlers = response.getRuntimeHandlersCount() == 0
-        ? configuredHandlers().map(name -> new NodeRuntimeHandler(name, false, false))
-        : response.getRuntimeHandlersList().stream().map(handler -> new NodeRuntimeHandler(handler.getName(),
+        ? configuredHandlers().map(name -> new HandlerFeatures(name, false, false))
+        : response.getRuntimeHandlersList().stream().map(handler -> new HandlerFeatures(handler.getName(),
             handler.getFeatures().getRecursiveReadOnlyMounts(), handler.getFeatures().getUserNamespaces()));
-    return handlers.sorted(Comparator.comparing(NodeRuntimeHandler::name)).toList();
+    return handlers.sorted(Comparator.comparing(HandlerFeatures::name)).toList();
   }
 
-  Optional<NodeRuntimeHandler> handler(String name) {
+  Optional<HandlerFeatures> handler(String name) {
     return handlers().stream().filter(handler -> handler.name().equals(name)).findFirst();
   }
 

@@ -1,12 +1,10 @@
 package dev.keelson.agent.runtime.container;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.device.plugin.AllocationFailure;
-import dev.keelson.agent.node.NodeRuntimeHandler;
+import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.PodDns;
-import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.runtime.config.Namespaces;
 import dev.keelson.agent.runtime.config.SandboxConfig;
 import dev.keelson.agent.runtime.cri.CriFailure;
@@ -16,7 +14,8 @@ import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,17 +77,17 @@ public final class SandboxWork {
   }
 
   /** Before {@link #make}: a CNI plugin may ask the pod resources API for the pod's devices. */
-  public void allocateDevices(ObjectNode pod) throws AllocationFailure, InterruptedException {
+  public void allocateDevices(Pod pod) throws AllocationFailure, InterruptedException {
     podDependencies.pluginDevices().allocate(pod);
   }
 
-  public Sandbox make(ObjectNode pod, int attempt) throws SandboxFailure, InterruptedException {
+  public Sandbox make(Pod pod, int attempt) throws SandboxFailure, InterruptedException {
     try {
       requireNetwork(pod);
       podDependencies.volumes().prepare(pod);
       podDependencies.devices().prepare(pod);
       if (attempt > 0) {
-        removeFormer(Metadata.uid(pod));
+        removeFormer(pod.uid());
       }
       var handler = handler(pod);
       allocateUsers(pod, handler);
@@ -108,8 +107,8 @@ public final class SandboxWork {
     }
   }
 
-  private void requireNetwork(ObjectNode pod) throws SandboxFailure, CriFailure {
-    if (!pod.path("spec").path("hostNetwork").asBoolean(false)) {
+  private void requireNetwork(Pod pod) throws SandboxFailure, CriFailure {
+    if (!pod.spec().hostNetwork()) {
       var problem = new RuntimeState(podDependencies.cri().status()).networkProblem();
       if (problem.isPresent()) {
         throw new SandboxFailure("NetworkNotReady", "network is not ready: " + problem.get());
@@ -131,37 +130,37 @@ public final class SandboxWork {
   }
 
   /** The runtime handler of the pod's RuntimeClass. If it is missing, the pod must not run with another one. */
-  private String handler(ObjectNode pod) throws SandboxFailure, InterruptedException {
-    var name = pod.path("spec").path("runtimeClassName").asText("");
+  private String handler(Pod pod) throws SandboxFailure, InterruptedException {
+    var name = pod.spec().runtimeClassName().orElse("");
     if (name.isEmpty()) {
       return "";
     }
-    return podDependencies.objects().object(ReferencedObjects.RUNTIME_CLASSES, ObjectKey.of(name))
-        .map(found -> found.path("handler").asText())
+    return podDependencies.objects().object(RuntimeClass.TYPE, ObjectKey.of(name))
+        .map(RuntimeClass::handler)
         .orElseThrow(() -> new SandboxFailure("FailedCreatePodSandBox",
             "Failed to create pod sandbox: RuntimeClass \"" + name + "\" not found"));
   }
 
   /** A runtime without user namespaces would ignore the request, and run the pod with the node's root. */
-  private void allocateUsers(ObjectNode pod, String handler) throws SandboxFailure, CriFailure {
-    if (!Namespaces.hasOwnUsers(pod.path("spec"))) {
+  private void allocateUsers(Pod pod, String handler) throws SandboxFailure, CriFailure {
+    if (!Namespaces.hasOwnUsers(pod.spec())) {
       return;
     }
     var state = new RuntimeState(podDependencies.cri().status());
-    if (state.handler(handler).filter(NodeRuntimeHandler::userNamespaces).isEmpty()) {
+    if (state.handler(handler).filter(HandlerFeatures::userNamespaces).isEmpty()) {
       throw new SandboxFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: can't set `spec.hostUsers:"
           + " false`, " + (handler.isEmpty() ? "runtime" : "RuntimeClass handler \"" + handler + "\"")
           + " does not support user namespaces; use containerd 2.0 with runc 1.2 or crun 1.9, or later versions");
     }
     try {
-      idRanges.allocate(Metadata.uid(pod));
+      idRanges.allocate(pod.uid());
     } catch (IOException failed) {
       throw new SandboxFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: " + failed.getMessage());
     }
   }
 
   /** Without an address the pod could not be reached, and nothing would report that later. */
-  private Sandbox made(ObjectNode pod, PodSandboxConfig config, String id) throws CriFailure, InterruptedException {
+  private Sandbox made(Pod pod, PodSandboxConfig config, String id) throws CriFailure, InterruptedException {
     try {
       return new Sandbox(id, config, addresses(pod, id));
     } catch (CriFailure failed) {
@@ -171,7 +170,7 @@ public final class SandboxWork {
   }
 
   /** Adopts a sandbox that an earlier agent created. */
-  public Sandbox found(ObjectNode pod, String id, int attempt) throws SandboxFailure {
+  public Sandbox found(Pod pod, String id, int attempt) throws SandboxFailure {
     try {
       return new Sandbox(id, config(pod, attempt, podDependencies.cgroups().prepare(pod)), addresses(pod, id));
     } catch (CriFailure | IOException failed) {
@@ -179,8 +178,8 @@ public final class SandboxWork {
     }
   }
 
-  private List<String> addresses(ObjectNode pod, String id) throws CriFailure {
-    if (pod.path("spec").path("hostNetwork").asBoolean(false)) {
+  private List<String> addresses(Pod pod, String id) throws CriFailure {
+    if (pod.spec().hostNetwork()) {
       return settings.nodeAddresses();
     }
     var network = podDependencies.cri().sandboxes().status(id).getNetwork();
@@ -188,14 +187,13 @@ public final class SandboxWork {
         .filter(address -> !address.isEmpty()).toList();
   }
 
-  private PodSandboxConfig config(ObjectNode pod, int attempt, String cgroupParent)
-      throws IOException {
+  private PodSandboxConfig config(Pod pod, int attempt, String cgroupParent) throws IOException {
     var config = SandboxConfig.of(pod, attempt, dns(pod), settings.domain(), cgroupParent, settings.logsOf(pod));
-    var first = Namespaces.hasOwnUsers(pod.path("spec")) ? idRanges.find(Metadata.uid(pod)) : OptionalLong.empty();
+    var first = Namespaces.hasOwnUsers(pod.spec()) ? idRanges.find(pod.uid()) : OptionalLong.empty();
     return first.isEmpty() ? config : SandboxConfig.withUsers(config, first.getAsLong(), IdRanges.LENGTH);
   }
 
-  private DnsConfig dns(ObjectNode pod) throws IOException {
+  private DnsConfig dns(Pod pod) throws IOException {
     return PodDns.of(pod, settings.dns(), settings.domain(), settings.resolvers().read(), settings.nodeAddresses());
   }
 
@@ -287,13 +285,13 @@ public final class SandboxWork {
     }
   }
 
-  private String createCgroup(ObjectNode pod) throws IOException {
+  private String createCgroup(Pod pod) throws IOException {
     try (var _ = podDependencies.metrics().cgroup("create")) {
       return podDependencies.cgroups().prepare(pod);
     }
   }
 
-  public void forget(ObjectNode pod) {
+  public void forget(Pod pod) {
     delete(settings.logsOf(pod));
   }
 

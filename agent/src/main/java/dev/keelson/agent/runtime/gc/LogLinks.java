@@ -1,7 +1,6 @@
 package dev.keelson.agent.runtime.gc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +20,8 @@ public record LogLinks(Path directory) {
     return new LogLinks(logs.resolveSibling("containers"));
   }
 
-  public void add(ObjectNode pod, String container, String containerId, Path log) throws IOException {
-    var name = Metadata.name(pod) + "_" + Metadata.namespace(pod) + "_" + container + "-" + containerId;
+  public void add(Pod pod, String container, String containerId, Path log) throws IOException {
+    var name = pod.name() + "_" + pod.namespace() + "_" + container + "-" + containerId;
     var link = directory.resolve(name.substring(0, Math.min(name.length(), CHARS_MAX - END.length())) + END);
     Files.createDirectories(directory);
     Files.deleteIfExists(link); // a truncated name may equal another container's

@@ -1,7 +1,5 @@
 package dev.keelson.agent.runtime.image;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.spec.ContainerSpec;
@@ -10,6 +8,11 @@ import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.Container;
 import dev.keelson.agent.runtime.cri.proto.Image;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.ImageVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PullPolicy;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -57,13 +60,13 @@ public final class ImageWork {
    *     which the pull of another pod may move to a private image.
    * @param events gets the reason and message of the pod's events about the images of volumes
    */
-  public void fetch(ObjectNode pod, ContainerSpec container, Set<String> volumeImages, Consumer<Signal> signals,
+  public void fetch(Pod pod, ContainerSpec container, Set<String> volumeImages, Consumer<Signal> signals,
       BiConsumer<String, String> events) throws InterruptedException {
     var ranFrom = imageOfLastRun(pod, container);
     for (var source : volumes(pod, container)) {
-      var image = source.path("reference").asText();
+      var image = source.reference();
       try {
-        var pull = ensure(pod, image, source.path("pullPolicy").asText("IfNotPresent"),
+        var pull = ensure(pod, image, source.pullPolicy().orElse(PullPolicy.IF_NOT_PRESENT),
             present -> volumeImages.contains(present.getId()), allowed -> volumeImages.add(allowed.getId()),
             () -> events.accept("Pulling", "Pulling image \"" + image + "\""));
         events.accept("Pulled", Signal.Pull.describe(image, pull));
@@ -82,11 +85,9 @@ public final class ImageWork {
   }
 
   /** The {@code imageID} in the container's status; empty if it has never run. */
-  private static String imageOfLastRun(ObjectNode pod, ContainerSpec container) {
-    return Stream.of("initContainerStatuses", "containerStatuses")
-        .flatMap(list -> pod.path("status").path(list).valueStream())
-        .filter(status -> status.path("name").asText().equals(container.name()))
-        .map(status -> status.path("imageID").asText("")).findFirst().orElse("");
+  private static String imageOfLastRun(Pod pod, ContainerSpec container) {
+    return pod.status().initContainerStatuses().find(container.name())
+        .or(() -> pod.status().containerStatuses().find(container.name())).map(ContainerStatus::imageID).orElse("");
   }
 
   /** The ids of the images that the pod's containers have as volumes. */
@@ -96,11 +97,11 @@ public final class ImageWork {
   }
 
   /** The sources of the image volumes that the container mounts. */
-  private static List<JsonNode> volumes(ObjectNode pod, ContainerSpec container) {
-    var mounted = container.json().path("volumeMounts").findValuesAsText("name");
-    return pod.path("spec").path("volumes").valueStream()
-        .filter(volume -> volume.hasNonNull("image") && mounted.contains(volume.path("name").asText()))
-        .map(volume -> volume.path("image")).distinct().toList();
+  private static List<ImageVolumeSource> volumes(Pod pod, ContainerSpec container) {
+    var mounted = container.definition().volumeMounts();
+    return pod.spec().volumes().stream()
+        .filter(volume -> volume.hasImage() && mounted.find(volume.name()).isPresent())
+        .map(Volume::image).distinct().toList();
   }
 
   /**
@@ -108,18 +109,18 @@ public final class ImageWork {
    *
    * @param usedBefore such an image is not verified again: a restart must not depend on the registry or on a Secret
    */
-  private Optional<Signal.Pull> ensure(ObjectNode pod, String image, String policy, Predicate<Image> usedBefore,
+  private Optional<Signal.Pull> ensure(Pod pod, String image, PullPolicy policy, Predicate<Image> usedBefore,
       Consumer<Image> allowed, Runnable pulling) throws PullFailure, InterruptedException {
     var objection = ImageName.objection(image);
     if (objection.isPresent()) {
       throw new PullFailure("InvalidImageName", objection.get());
     }
-    var present = policy.equals("Always") ? Optional.<Image>empty() : usable(pod, image, usedBefore);
+    var present = policy == PullPolicy.ALWAYS ? Optional.<Image>empty() : usable(pod, image, usedBefore);
     if (present.isPresent()) {
       allowed.accept(present.get());
       return Optional.empty();
     }
-    if (policy.equals("Never")) {
+    if (policy == PullPolicy.NEVER) {
       throw new PullFailure(
           "ErrImageNeverPull", "Container image \"" + image + "\" is not present with pull policy of Never");
     }
@@ -136,7 +137,7 @@ public final class ImageWork {
     }
   }
 
-  private Optional<Image> usable(ObjectNode pod, String name, Predicate<Image> usedBefore)
+  private Optional<Image> usable(Pod pod, String name, Predicate<Image> usedBefore)
       throws PullFailure, InterruptedException {
     try {
       var image = cri.images().find(name);

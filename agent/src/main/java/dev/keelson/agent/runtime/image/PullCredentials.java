@@ -2,13 +2,12 @@ package dev.keelson.agent.runtime.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,11 +28,11 @@ public final class PullCredentials {
   }
 
   /** The credentials for the image, the most specific first. As in kubelet, missing or invalid secrets are ignored. */
-  public List<AuthConfig> of(ObjectNode pod, String image) throws InterruptedException {
-    var namespace = Metadata.namespace(pod);
+  public List<AuthConfig> of(Pod pod, String image) throws InterruptedException {
+    var namespace = pod.namespace();
     var found = new TreeMap<CredentialKey, List<AuthConfig>>(CredentialKey.MOST_SPECIFIC_FIRST);
-    for (var reference : pod.path("spec").path("imagePullSecrets")) {
-      for (var entry : entries(namespace, reference.path("name").asText()).properties()) {
+    for (var reference : pod.spec().imagePullSecrets()) {
+      for (var entry : entries(namespace, reference.name()).properties()) {
         var key = CredentialKey.parse(entry.getKey());
         if (key.matches(ImageName.of(image))) {
           found.computeIfAbsent(key, _ -> new ArrayList<>()).add(credentials(entry.getValue(), registry(image)));

@@ -1,11 +1,11 @@
 package dev.keelson.agent.runtime.image;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.AuthConfig;
 import dev.keelson.agent.runtime.cri.proto.Image;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,11 +45,11 @@ public final class Pulls {
   }
 
   /** Whether the pod may use the image without asking its registry. */
-  boolean mayUse(ObjectNode pod, String name, Image image) throws IOException, InterruptedException {
+  boolean mayUse(Pod pod, String name, Image image) throws IOException, InterruptedException {
     return !verifies || records.isOpen(image) || records.allows(image, ImageName.of(name), credentials.of(pod, name));
   }
 
-  Image pull(ObjectNode pod, String name) throws CriFailure, IOException, InterruptedException {
+  Image pull(Pod pod, String name) throws CriFailure, IOException, InterruptedException {
     var known = credentials.of(pod, name);
     if (known.isEmpty()) {
       cri.images().pull(name, Optional.empty());

@@ -1,17 +1,19 @@
 package dev.keelson.agent.volume.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.FileStatus;
 import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.OpenDirectory;
 import dev.keelson.agent.linux.RawPath;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodFSGroupChangePolicy;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 
 /**
@@ -27,25 +29,23 @@ public record Ownership(OptionalInt group, OptionalInt user) {
   private static final int ENTERING = 0110;
 
   /** As a pod asks for it. */
-  public static Ownership of(ObjectNode pod) {
-    var spec = pod.path("spec");
-    var context = spec.path("securityContext");
-    return new Ownership(number(context.path("fsGroup")), user(spec, number(context.path("runAsUser"))));
+  public static Ownership of(Pod pod) {
+    var spec = pod.spec();
+    var context = spec.securityContext();
+    return new Ownership(number(context.fsGroup()), user(spec, number(context.runAsUser())));
   }
 
-  private static OptionalInt user(JsonNode spec, OptionalInt usual) {
+  private static OptionalInt user(PodSpec spec, OptionalInt usual) {
     var users = new HashSet<OptionalInt>();
-    for (var kind : List.of("initContainers", "containers")) {
-      for (var container : spec.path(kind)) {
-        var own = number(container.path("securityContext").path("runAsUser"));
-        users.add(own.isPresent() ? own : usual);
-      }
+    for (var container : Containers.withResources(spec)) {
+      var own = number(container.securityContext().runAsUser());
+      users.add(own.isPresent() ? own : usual);
     }
     return users.size() == 1 ? users.iterator().next() : OptionalInt.empty();
   }
 
-  private static OptionalInt number(JsonNode value) {
-    return value.isNumber() ? OptionalInt.of(value.asInt()) : OptionalInt.empty();
+  private static OptionalInt number(OptionalLong value) {
+    return value.isPresent() ? OptionalInt.of((int) value.getAsLong()) : OptionalInt.empty();
   }
 
   /** Whether the files can be made readable for the pod's processes only. */
@@ -54,9 +54,9 @@ public record Ownership(OptionalInt group, OptionalInt user) {
   }
 
   /** Shares a volume that may have millions of files, so its pod can ask that the top directory stands for all. */
-  public void shareAsAsked(ObjectNode pod, Path top) throws IOException {
-    var policy = pod.path("spec").path("securityContext").path("fsGroupChangePolicy").asText("");
-    if (!(policy.equals("OnRootMismatch") && isShared(top.toRealPath()))) {
+  public void shareAsAsked(Pod pod, Path top) throws IOException {
+    var policy = pod.spec().securityContext().fsGroupChangePolicy();
+    if (!(policy == PodFSGroupChangePolicy.ON_ROOT_MISMATCH && isShared(top.toRealPath()))) {
       share(top, false);
     }
   }

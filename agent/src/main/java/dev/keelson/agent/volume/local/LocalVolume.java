@@ -1,10 +1,18 @@
 package dev.keelson.agent.volume.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** PersistentVolumes of the class {@code local}: each is a directory of one node. */
@@ -25,55 +33,49 @@ final class LocalVolume {
    *
    * @param usual whether it is the default class
    */
-  static ObjectNode storageClass(boolean usual) {
-    var object = JsonNodeFactory.instance.objectNode().put("provisioner", PROVISIONER)
-        .put("volumeBindingMode", "WaitForFirstConsumer").put("reclaimPolicy", "Delete");
-    object.putObject("metadata").put("name", CLASS)
-        .putObject("annotations").put(IS_USUAL, Boolean.toString(usual));
+  static StorageClass storageClass(boolean usual) {
+    var object = StorageClass.empty().setProvisioner(PROVISIONER)
+        .setVolumeBindingMode(VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)
+        .setReclaimPolicy(PersistentVolumeReclaimPolicy.DELETE);
+    object.editMetadata().setName(CLASS).editAnnotations().put(IS_USUAL, Boolean.toString(usual));
     return object;
   }
 
-  static boolean isOwnClass(ObjectNode storageClass) {
-    return Metadata.name(storageClass).equals(CLASS);
+  static boolean isOwnClass(StorageClass storageClass) {
+    return storageClass.name().equals(CLASS);
   }
 
   /** Whether claims get the class that name none. */
-  static boolean isUsualClass(ObjectNode storageClass) {
-    return annotation(storageClass, IS_USUAL).equals("true");
+  static boolean isUsualClass(StorageClass storageClass) {
+    return storageClass.annotation(IS_USUAL).equals("true");
   }
 
   /** Whether a claim says that it waits for a volume on this node. Its author can write these annotations too. */
-  static boolean isWanted(ObjectNode claim, String node) {
-    return annotation(claim, "volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
-        && annotation(claim, "volume.kubernetes.io/selected-node").equals(node)
-        && claim.path("spec").path("volumeName").asText("").isEmpty()
-        && !Metadata.isDeleting(claim);
-  }
-
-  /** A claim's storage class. The deprecated annotation wins over the field, as it does for the binder. */
-  static String className(ObjectNode claim) {
-    var old = annotation(claim, "volume.beta.kubernetes.io/storage-class");
-    return old.isEmpty() ? claim.path("spec").path("storageClassName").asText("") : old;
+  static boolean isWanted(PersistentVolumeClaim claim, String node) {
+    return claim.annotation("volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
+        && VolumeClaims.selectedNode(claim).equals(node)
+        && claim.spec().volumeName().isEmpty()
+        && !claim.isDeleting();
   }
 
   /** Why no volume can be created for a claim of this class; empty if one can. */
-  static Optional<String> obstacle(ObjectNode claim, ObjectNode storageClass) {
-    var name = Metadata.name(storageClass);
-    var provisioner = storageClass.path("provisioner").asText("");
-    var spec = claim.path("spec");
+  static Optional<String> obstacle(PersistentVolumeClaim claim, StorageClass storageClass) {
+    var name = storageClass.name();
+    var provisioner = storageClass.provisioner();
+    var spec = claim.spec();
     if (!provisioner.equals(PROVISIONER)) {
       return Optional.of("storage class \"" + name + "\" has the provisioner " + provisioner + ", not " + PROVISIONER);
     }
-    if (spec.path("volumeMode").asText("").equals("Block")) {
+    if (spec.volumeMode() == PersistentVolumeMode.BLOCK) {
       return Optional.of("volumes of the class " + name + " are directories, not block devices");
     }
-    if (!spec.path("selector").isEmpty()) {
+    if (!spec.selector().isEmpty()) {
       return Optional.of("a new volume has no labels that the claim's selector could match; remove the selector");
     }
-    if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
+    if (spec.hasDataSource() || spec.hasDataSourceRef()) {
       return Optional.of("storage class \"" + name + "\" creates only empty volumes; remove the dataSource");
     }
-    if (!spec.path("volumeAttributesClassName").asText("").isEmpty()) {
+    if (!spec.volumeAttributesClassName().orElse("").isEmpty()) {
       return Optional.of("volumes of the class " + name + " are directories without attributes such as IOPS; create the"
           + " claim without volumeAttributesClassName");
     }
@@ -81,8 +83,8 @@ final class LocalVolume {
   }
 
   /** Derived from the claim's uid, so that retries create only one volume. */
-  static String name(ObjectNode claim) {
-    return "pvc-" + Metadata.uid(claim);
+  static String name(PersistentVolumeClaim claim) {
+    return "pvc-" + claim.uid();
   }
 
   /**
@@ -90,37 +92,33 @@ final class LocalVolume {
    *
    * @param reclaim the reclaim policy: {@code Delete} or {@code Retain}
    */
-  static ObjectNode of(ObjectNode claim, String reclaim, String node, Path directory) {
-    var volume = JsonNodeFactory.instance.objectNode();
-    volume.putObject("metadata").put("name", name(claim)).putObject("annotations").put(PROVISIONED_BY, PROVISIONER);
-    var desired = claim.path("spec");
-    var spec = volume.putObject("spec").put("storageClassName", className(claim))
-        .put("persistentVolumeReclaimPolicy", reclaim).put("volumeMode", "Filesystem");
-    spec.set("accessModes", desired.path("accessModes").deepCopy());
-    spec.putObject("capacity").set("storage", desired.path("resources").path("requests").path("storage"));
-    spec.putObject("local").put("path", directory.toString());
-    spec.putObject("nodeAffinity").putObject("required").putArray("nodeSelectorTerms").addObject()
-        .putArray("matchExpressions").addObject().put("key", HOST_NAME).put("operator", "In")
-        .putArray("values").add(node);
-    spec.putObject("claimRef").put("apiVersion", "v1").put("kind", "PersistentVolumeClaim")
-        .put("namespace", Metadata.namespace(claim)).put("name", Metadata.name(claim))
-        .put("uid", Metadata.uid(claim));
+  static PersistentVolume of(PersistentVolumeClaim claim, String reclaim, String node, Path directory) {
+    var volume = PersistentVolume.empty();
+    volume.editMetadata().setName(name(claim)).editAnnotations().put(PROVISIONED_BY, PROVISIONER);
+    var spec = volume.editSpec().setStorageClassName(VolumeClaims.storageClass(claim))
+        .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
+        .setAccessModes(claim.spec().accessModes());
+    spec.editCapacity().texts().put("storage", claim.spec().resources().requests().texts().getOrZero("storage"));
+    spec.editLocal().setPath(directory.toString());
+    var here = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
+        .setKey(HOST_NAME).setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
+    spec.editNodeAffinity().editRequired().editNodeSelectorTerms().add(here);
+    spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
+        .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid());
     return volume;
   }
 
   /** Whether a volume of this node has been left by its claim and is to go. */
-  static boolean isLeft(ObjectNode volume, String node) {
-    return annotation(volume, PROVISIONED_BY).equals(PROVISIONER)
+  static boolean isLeft(PersistentVolume volume, String node) {
+    return volume.annotation(PROVISIONED_BY).equals(PROVISIONER)
         && node(volume).equals(node)
-        && volume.path("status").path("phase").asText("").equals("Released")
-        && volume.path("spec").path("persistentVolumeReclaimPolicy").asText("").equals("Delete");
+        && volume.status().phase() == PersistentVolumePhase.RELEASED
+        && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE;
   }
 
-  private static String node(JsonNode volume) {
-    return volume.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0").asText("");
-  }
-
-  private static String annotation(JsonNode object, String name) {
-    return object.path("metadata").path("annotations").path(name).asText("");
+  private static String node(PersistentVolume volume) {
+    return volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().limit(1)
+        .flatMap(term -> term.matchExpressions().stream()).limit(1)
+        .flatMap(expression -> expression.values().stream()).findFirst().orElse("");
   }
 }

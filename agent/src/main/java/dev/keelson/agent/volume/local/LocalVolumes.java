@@ -1,19 +1,21 @@
 package dev.keelson.agent.volume.local;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,29 +39,29 @@ public final class LocalVolumes implements AutoCloseable {
 
   private final Provisioner provisioner;
   private final WorkQueue<Task> due;
-  private final Informer claims;
-  private final Informer volumes;
+  private final TypedInformer<PersistentVolumeClaim> claims;
+  private final TypedInformer<PersistentVolume> volumes;
   private final List<Thread> workers;
 
   /** Volumes that a user has deleted, until it is known whether their data must be deleted too. */
-  private final Map<ObjectKey, ObjectNode> gone = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, PersistentVolume> gone = new ConcurrentHashMap<>();
 
-  private record Task(ResourceType type, ObjectKey key) {}
+  private record Task(ObjectType<?> type, ObjectKey key) {}
 
   LocalVolumes(ApiClient reader, Provisioner provisioner, InstantSource clock, RandomGenerator random) {
     this.provisioner = provisioner;
     due = new WorkQueue<>(clock, Backoff.USUAL);
-    due.add(new Task(ResourceTypes.STORAGE_CLASSES, ObjectKey.of(LocalVolume.CLASS)));
-    claims = follow(reader, ResourceTypes.PERSISTENT_VOLUME_CLAIMS, random);
-    volumes = follow(reader, ResourceTypes.PERSISTENT_VOLUMES, random);
+    due.add(new Task(StorageClass.TYPE, ObjectKey.of(LocalVolume.CLASS)));
+    claims = follow(reader, PersistentVolumeClaim.TYPE, random);
+    volumes = follow(reader, PersistentVolume.TYPE, random);
     workers = Stream.generate(() -> Thread.ofVirtual().name("local-volumes").start(this::work)).limit(WORKERS).toList();
   }
 
-  private Informer follow(ApiClient reader, ResourceType type, RandomGenerator random) {
-    var informer = Informer.start(reader, type, Selection.ALL, random);
+  private <T extends ApiObject> TypedInformer<T> follow(ApiClient reader, ObjectType<T> type, RandomGenerator random) {
+    var informer = TypedInformer.start(reader, type, Selection.ALL, random);
     informer.listen((before, after) -> {
-      if (after.isEmpty() && type.equals(ResourceTypes.PERSISTENT_VOLUMES)) {
-        before.ifPresent(volume -> gone.put(ObjectKey.of(volume), volume));
+      if (after.isEmpty() && before.orElse(null) instanceof PersistentVolume volume) {
+        gone.put(ObjectKey.of(volume), volume);
       }
       after.or(() -> before).ifPresent(object -> due.add(new Task(type, ObjectKey.of(object))));
     });
@@ -97,16 +99,16 @@ public final class LocalVolumes implements AutoCloseable {
 
   private void run(Task task) {
     try {
-      if (task.type().equals(ResourceTypes.STORAGE_CLASSES)) {
+      if (task.type().equals(StorageClass.TYPE)) {
         provisioner.offer();
-      } else if (task.type().equals(ResourceTypes.PERSISTENT_VOLUMES)) {
-        var volume = volumes.indexer().get(task.key()).or(() -> Optional.ofNullable(gone.get(task.key())));
+      } else if (task.type().equals(PersistentVolume.TYPE)) {
+        var volume = volumes.lister().get(task.key()).or(() -> Optional.ofNullable(gone.get(task.key())));
         if (volume.isPresent()) {
           provisioner.delete(volume.get());
           gone.remove(task.key(), volume.get());
         }
       } else {
-        var claim = claims.indexer().get(task.key());
+        var claim = claims.lister().get(task.key());
         if (claim.isPresent()) {
           provisioner.make(claim.get());
         }
@@ -122,11 +124,11 @@ public final class LocalVolumes implements AutoCloseable {
 
   private void report(Task task, String cause) {
     LOG.warn("Failed to handle {} {}; will retry: {}", task.type(), task.key(), cause);
-    if (task.type().equals(ResourceTypes.PERSISTENT_VOLUME_CLAIMS)) {
-      claims.indexer().get(task.key())
+    if (task.type().equals(PersistentVolumeClaim.TYPE)) {
+      claims.lister().get(task.key())
           .ifPresent(claim -> provisioner.events().record(claim, EventType.WARNING, "ProvisioningFailed", cause));
-    } else if (task.type().equals(ResourceTypes.PERSISTENT_VOLUMES)) {
-      volumes.indexer().get(task.key())
+    } else if (task.type().equals(PersistentVolume.TYPE)) {
+      volumes.lister().get(task.key())
           .ifPresent(volume -> provisioner.events().record(volume, EventType.WARNING, "VolumeFailedDelete", cause));
     }
   }

@@ -1,17 +1,18 @@
 package dev.keelson.agent.volume.local;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,42 +32,42 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
 
   /** Makes the storage class, unless it is there; claims get it that name none, unless they get another already. */
   void offer() {
-    var classes = client.list(ResourceTypes.STORAGE_CLASSES, Selection.ALL).items();
+    var classes = client.list(StorageClass.TYPE, Selection.ALL);
     if (classes.stream().noneMatch(LocalVolume::isOwnClass)) {
       boolean usual = classes.stream().noneMatch(LocalVolume::isUsualClass);
-      client.createIfAbsent(ResourceTypes.STORAGE_CLASSES, "", LocalVolume.storageClass(usual));
+      client.createIfAbsent(StorageClass.TYPE, "", LocalVolume.storageClass(usual));
     }
   }
 
   /** Makes the volume that a claim waits for. */
-  void make(ObjectNode claim) throws IOException {
+  void make(PersistentVolumeClaim claim) throws IOException {
     if (!LocalVolume.isWanted(claim, node)) {
       return;
     }
-    var className = LocalVolume.className(claim);
+    var className = VolumeClaims.storageClass(claim);
     if (className.isEmpty()) {
       events.record(claim, EventType.WARNING, "ProvisioningFailed", "the claim has no storage class");
       return;
     }
-    var storageClass = client.get(ResourceTypes.STORAGE_CLASSES, ObjectKey.of(className));
+    var storageClass = client.get(StorageClass.TYPE, ObjectKey.of(className));
     var obstacle = LocalVolume.obstacle(claim, storageClass);
     if (obstacle.isPresent()) {
       events.record(claim, EventType.WARNING, "ProvisioningFailed", obstacle.get());
-    } else if (create(claim, storageClass.path("reclaimPolicy").asText("Delete"))) {
+    } else if (create(claim, storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete")) {
       events.record(claim, EventType.NORMAL, "ProvisioningSucceeded",
           "Successfully provisioned volume " + LocalVolume.name(claim));
     }
   }
 
   /** The directory comes first, so that no volume is ever without one. */
-  private boolean create(ObjectNode claim, String reclaim) throws IOException {
+  private boolean create(PersistentVolumeClaim claim, String reclaim) throws IOException {
     var place = directory.resolve(LocalVolume.name(claim));
     boolean fresh = !Files.isDirectory(place);
     if (fresh) {
       Permissions.makeDirectory(place, EVERYBODY);
     }
     try {
-      return client.createIfAbsent(ResourceTypes.PERSISTENT_VOLUMES, "", LocalVolume.of(claim, reclaim, node, place));
+      return client.createIfAbsent(PersistentVolume.TYPE, "", LocalVolume.of(claim, reclaim, node, place));
     } catch (Refusal refused) {
       if (fresh && refused.code() < SERVER_ERRORS) {
         Files.delete(place); // nothing refers to it, and the claim may be deleted before the next try
@@ -78,12 +79,11 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
   /**
    * Deletes a volume whose claim was deleted. Its data is deleted first, because afterwards nothing would refer to it.
    */
-  void delete(ObjectNode volume) throws IOException {
+  void delete(PersistentVolume volume) throws IOException {
     if (LocalVolume.isLeft(volume, node)) {
       var key = ObjectKey.of(volume);
       mounting.delete(directory.resolve(key.name()));
-      client.deleteIfThere(ResourceTypes.PERSISTENT_VOLUMES, key,
-          Deletion.usual().ifUid(Metadata.uid(volume)));
+      client.deleteIfThere(PersistentVolume.TYPE, key, Deletion.usual().ifUid(volume.uid()));
     }
   }
 }

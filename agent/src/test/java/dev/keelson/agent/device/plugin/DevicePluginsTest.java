@@ -14,6 +14,9 @@ import dev.keelson.agent.grpc.UnixChannel;
 import dev.keelson.agent.node.DeviceCount;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -111,19 +114,19 @@ final class DevicePluginsTest {
   }
 
   private Map<String, List<String>> allocate(ObjectNode pod) throws Exception {
-    allocations.allocate(pod);
+    allocations.allocate(Pod.of(pod));
     return allocations.of(pod.at("/metadata/uid").asText()).stream()
         .collect(Collectors.toMap(Allocation::container, Allocation::ids));
   }
 
   private String failure(ObjectNode pod) {
-    var failed = assertThrows(AllocationFailure.class, () -> allocations.allocate(pod));
+    var failed = assertThrows(AllocationFailure.class, () -> allocations.allocate(Pod.of(pod)));
     return (failed.isPermanent() ? "rejected: " : "waits: ") + failed.text();
   }
 
   private String health(String uid) {
     var status = Yaml.object("containerStatuses: [{name: c}]");
-    new DeviceHealth(allocations).addTo(status, uid);
+    new DeviceHealth(allocations).addTo(PodStatus.of(status), uid);
     return String.join(" ", status.findValuesAsText("health"));
   }
 
@@ -177,8 +180,8 @@ final class DevicePluginsTest {
         "main", List.of("b", "c")), allocate(pod));
     assertEquals(List.of("prefer 2 of [a, b, c, d] with []", "allocate [a, b]", "allocate [a]", "allocate [b]",
         "prefer 2 of [b, c, d] with [b]", "allocate [b, c]"), plugin.takeCalls());
-    assertEquals(Map.of("GPUS", "b,c"), allocations.beforeStart(pod, "main").getFirst().edits().environment());
-    assertEquals(List.of(), allocations.beforeStart(pod, "none"));
+    assertEquals(Map.of("GPUS", "b,c"), allocations.beforeStart(Pod.of(pod), "main").getFirst().edits().environment());
+    assertEquals(List.of(), allocations.beforeStart(Pod.of(pod), "none"));
     assertEquals(List.of("prestart [b, c]"), plugin.takeCalls());
   }
 
@@ -210,15 +213,17 @@ final class DevicePluginsTest {
     var admission = new DeviceAdmission(allocations);
     allocate(pod("p", 1));
     var running = List.of(pod("p", 1), pod("q", 1));
-    assertEquals(Optional.empty(), admission.refusal(running, pod("r", 1)));
+    assertEquals(Optional.empty(), admission.refusal(Pod.TYPE.views(running), Pod.of(pod("r", 1))));
     assertEquals(Optional.of("Allocate failed due to requested number of devices unavailable for example.com/gpu."
-        + " Requested: 2, Available: 1, which is unexpected"), admission.refusal(running, pod("r", 2)));
+        + " Requested: 2, Available: 1, which is unexpected"),
+        admission.refusal(Pod.TYPE.views(running), Pod.of(pod("r", 2))));
     var node = Yaml.object("status: {allocatable: {cpu: 1, example.com/gpu: 0}}");
-    assertEquals(Yaml.object("status: {allocatable: {cpu: 1}}"), admission.remainder(node, pod("r", 1)));
+    assertEquals(Yaml.object("status: {allocatable: {cpu: 1}}"), admission.remainder(Node.of(node), Pod.of(pod("r", 1)))
+        .json());
 
     plugin.close();
     awaitCount(3, 0);
-    assertEquals(Optional.empty(), admission.refusal(running, pod("r", 1)));
+    assertEquals(Optional.empty(), admission.refusal(Pod.TYPE.views(running), Pod.of(pod("r", 1))));
   }
 
   @Test
@@ -270,7 +275,8 @@ final class DevicePluginsTest {
     allocate(pod("deleted", 1));
     restart(LONG, LONG);
     assertEquals(Map.of(GPU, new DeviceCount(0, 0)), plugins.counts());
-    assertEquals(Map.of("GPUS", "a"), allocations.beforeStart(pod("p", 1), "c").getFirst().edits().environment());
+    assertEquals(Map.of("GPUS", "a"), allocations.beforeStart(Pod.of(pod("p", 1)), "c").getFirst().edits()
+        .environment());
     now = now.plus(Duration.ofDays(1));
     assertTrue(failure(pod("p", 1)).startsWith("waits: the device plugin of example.com/gpu is not registered"));
 
@@ -287,7 +293,7 @@ final class DevicePluginsTest {
     plugin(GPU, true, "a");
     allocate(pod("p", 1));
     restart(LONG, LONG);
-    assertThrows(AllocationFailure.class, () -> allocations.beforeStart(pod("p", 1), "c"));
+    assertThrows(AllocationFailure.class, () -> allocations.beforeStart(Pod.of(pod("p", 1)), "c"));
   }
 
   @ParameterizedTest
@@ -298,7 +304,8 @@ final class DevicePluginsTest {
     allocations.recover("p", "c", GPU, List.of("a"));
     plugin(GPU, false, "a", "b");
     assertEquals(Map.of("c", List.of("b")), allocate(pod("q", 1)));
-    assertEquals(Map.of("GPUS", "a"), allocations.beforeStart(pod("p", 1), "c").getFirst().edits().environment());
+    assertEquals(Map.of("GPUS", "a"), allocations.beforeStart(Pod.of(pod("p", 1)), "c").getFirst().edits()
+        .environment());
   }
 
   @Test
@@ -306,15 +313,15 @@ final class DevicePluginsTest {
     restart(LONG, Duration.ZERO);
     plugin(GPU, false, "a").close();
     awaitCount(0, 0);
-    allocations.nodeChanged(Yaml.object("status: {capacity: {example.com/gpu: '1'}}"));
+    allocations.nodeChanged(Node.of(Yaml.object("status: {capacity: {example.com/gpu: '1'}}")));
     assertTrue(failure(pod("p", 1)).startsWith("waits: "));
     var node = Yaml.object("status: {capacity: {example.com/gpu: '0'}, allocatable: {example.com/gpu: '0'}}");
-    assertEquals(node, new DeviceAdmission(allocations).remainder(node, pod("q", 1)));
-    allocations.nodeChanged(node);
+    assertEquals(node, new DeviceAdmission(allocations).remainder(Node.of(node), Pod.of(pod("q", 1))).json());
+    allocations.nodeChanged(Node.of(node));
     assertEquals(Map.of(GPU, new DeviceCount(0, 0)), plugins.counts());
 
     allocations.release("p");
-    allocations.nodeChanged(node);
+    allocations.nodeChanged(Node.of(node));
     restart(LONG, LONG);
     assertEquals(Map.of(), plugins.counts());
     assertEquals(Map.of(), allocate(pod("r", 1)));

@@ -2,20 +2,20 @@ package dev.keelson.agent.network.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.network.proxy.SampleCluster;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodRangesTest {
-  private static ObjectNode node(String name, int year, String network, String clusterCidr) {
-    return SampleCluster.read("""
+  private static Node node(String name, int year, String network, String clusterCidr) {
+    return Node.of(SampleCluster.read("""
         {metadata: {name: '%s', creationTimestamp: '%d-01-01T00:00:00Z',
                     annotations: {'keelson.dev/cluster-cidr': '%s'}},
          spec: {podCIDRs: ['%s']}, status: {addresses: [{type: 'InternalIP', address: '10.99.0.%d'}]}}"""
-        .formatted(name, year, clusterCidr, network, year % 100));
+        .formatted(name, year, clusterCidr, network, year % 100)));
   }
 
   @ParameterizedTest

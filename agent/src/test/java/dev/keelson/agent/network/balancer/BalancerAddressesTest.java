@@ -20,7 +20,10 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.nio.file.Path;
@@ -77,7 +80,7 @@ class BalancerAddressesTest {
 
   private static Optional<String> owner(String address, ObjectNode service, List<ObjectNode> slices,
       Set<String> alive) {
-    return Shares.line(address, service, slices, alive).stream().findFirst();
+    return Shares.line(address, Service.of(service), EndpointSlice.TYPE.views(slices), alive).stream().findFirst();
   }
 
   @Test
@@ -112,9 +115,9 @@ class BalancerAddressesTest {
     assertEquals("b",
         owner("10.0.0.1", service("Local"), List.of(ending, slice), Set.of("a", "b")).orElseThrow());
     assertTrue(owner("10.0.0.1", service("Local"), List.of(), Set.of("a")).isEmpty());
-    assertEquals(List.of("fd99::200"), Shares.addresses(service("Cluster")));
-    assertEquals(List.of(), Shares.addresses(SampleCluster.read("""
-        {spec: {type: 'LoadBalancer'}, status: {loadBalancer: {ingress: [{ip: '10.0.0.1'}]}}}""")), "another's");
+    assertEquals(List.of("fd99::200"), Shares.addresses(Service.of(service("Cluster"))));
+    assertEquals(List.of(), Shares.addresses(Service.of(SampleCluster.read("""
+        {spec: {type: 'LoadBalancer'}, status: {loadBalancer: {ingress: [{ip: '10.0.0.1'}]}}}"""))), "another's");
   }
 
   @Test
@@ -126,7 +129,8 @@ class BalancerAddressesTest {
     var reports = new SampleReporter();
     var announced = new CompletableFuture<Integer>();
     start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", network.machine(1).tools()),
-        start(ServiceBook.start(api, new Random(1))), start(Informer.start(api, NODES, Selection.ALL, new Random(1))),
+        start(ServiceBook.start(api, new Random(1))),
+        start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
         (device, _) -> announced.complete(device), () -> Instant.EPOCH, reports.reporter()));
     assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
     announced.get();
@@ -144,7 +148,8 @@ class BalancerAddressesTest {
     var reports = new SampleReporter();
     var tools = network.machine(1).toolsWithout("sysctl", flag);
     start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", tools),
-        start(ServiceBook.start(api, new Random(1))), start(Informer.start(api, NODES, Selection.ALL, new Random(1))),
+        start(ServiceBook.start(api, new Random(1))),
+        start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
         (_, _) -> { }, () -> Instant.EPOCH, reports.reporter()));
     var event = reports.nextEvent();
     assertTrue(event.startsWith("Warning FailedToAnnounce Service default/web: ") && event.contains("sysctl"), event);
@@ -160,7 +165,7 @@ class BalancerAddressesTest {
         .endpoints(8080, "10.244.1.2", "10.244.2.2", "fd00:0:1::2", "fd00:0:2::2").put(api);
     api.put(NODES, node(1, true));
     api.put(NODES, node(2, true));
-    var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
+    var nodes = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
     var services = start(ServiceBook.start(api, new Random(1)));
     var announcers = new ArrayList<BalancerAddresses>();
     for (int i = 1; i <= 2; i++) {

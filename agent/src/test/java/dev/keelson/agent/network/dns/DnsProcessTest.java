@@ -23,7 +23,8 @@ import dev.keelson.orchestrator.client.ObjectPage;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;
@@ -116,7 +117,7 @@ class DnsProcessTest {
   @Test
   void answers_without_an_agent_until_the_server_of_the_next_agent_takes_over() throws Exception {
     try (var services = ServiceBook.start(api, new Random(1));
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var proxy = ServiceProxy.start(
             SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools()), services, nodes,
             () -> Instant.EPOCH, reports.reporter());

@@ -3,6 +3,7 @@ package dev.keelson.agent.network.podnetwork;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,17 +22,20 @@ final class FormerNetworksTest {
         directory.resolve(CniConfiguration.FILE), CniConfiguration.of(FORMER, Optional.empty()).toString());
     assertEquals(FORMER, FormerNetworks.configured(directory));
 
-    assertEquals(List.of(), FormerNetworks.among(FORMER, FakeApi.json("{'spec': {}}")));
+    assertEquals(List.of(), FormerNetworks.among(FORMER, Node.of(FakeApi.json("{'spec': {}}"))));
     assertEquals(List.of("10.244.2.0/24"),
-        FormerNetworks.among(FORMER, FakeApi.json("{'spec': {'podCIDRs': ['10.244.3.0/24', 'fd00:2::/64']}}")));
+        FormerNetworks.among(FORMER,
+        Node.of(FakeApi.json("{'spec': {'podCIDRs': ['10.244.3.0/24', 'fd00:2::/64']}}"))));
   }
 
   @Test
   void a_network_in_another_spelling_or_size_is_not_former() {
     assertEquals(List.of(),
-        FormerNetworks.among(FORMER, FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.1/24', 'FD00:2:0:0::/64']}}")));
+        FormerNetworks.among(FORMER,
+        Node.of(FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.1/24', 'FD00:2:0:0::/64']}}"))));
     assertEquals(List.of(),
-        FormerNetworks.among(FORMER, FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.0/23', 'fd00:2::/80']}}")));
+        FormerNetworks.among(FORMER,
+        Node.of(FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.0/23', 'fd00:2::/80']}}"))));
   }
 
   @Test

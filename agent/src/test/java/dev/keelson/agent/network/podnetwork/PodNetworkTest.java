@@ -12,7 +12,9 @@ import dev.keelson.agent.linux.tool.TestNetwork;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -74,7 +76,7 @@ class PodNetworkTest {
     api.put(NODES, node(1));
     api.put(NODES, node(2));
     try (var network = new TestNetwork().build(3, 1);
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var one = start(network, nodes, 1);
         var two = start(network, nodes, 2);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080);
@@ -91,11 +93,11 @@ class PodNetworkTest {
 
   @Test
   void a_host_port_survives_a_flush_of_the_firewall_and_ends_with_its_pod() throws Exception {
-    var pod = Optional.of((ObjectNode) new ObjectMapper().readTree("""
+    var pod = Optional.of(Pod.of(new ObjectMapper().readTree("""
         {"metadata": {"uid": "u"}, "status": {"podIPs": [{"ip": "10.244.1.2"}, {"ip": "fd00:0:1::2"}]},
          "spec": {"containers": [{"ports": [{"hostPort": 9090, "containerPort": 8080},
            {"hostPort": 81, "containerPort": 8080, "hostIP": "10.99.0.1"},
-           {"hostPort": 82, "containerPort": 8080, "hostIP": "no address"}]}]}}"""));
+           {"hostPort": 82, "containerPort": 8080, "hostIP": "no address"}]}]}}""")));
     try (var nodes = new SampleNodes(directory)) {
       var network = nodes.build().network;
       var agent = nodes.start(1);
@@ -117,7 +119,7 @@ class PodNetworkTest {
       api.put(NODES, node(i, "10.99." + i + ".2"));
     }
     try (var network = new TestNetwork().build(2, 1).separate();
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var one = start(network, nodes, 1);
         var two = start(network, nodes, 2);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080);
@@ -144,7 +146,7 @@ class PodNetworkTest {
     api.put(NODES, node(1, "10.99.1.2"));
     api.put(NODES, node(2, "10.99.2.2"));
     try (var network = new TestNetwork().build(2, 1).separate();
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var one = start(network, nodes, 1);
         var two = start(network, nodes, 2);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080)) {
@@ -173,7 +175,7 @@ class PodNetworkTest {
       api.put(NODES, node(i, "fd00:0:" + i + "::/64", "fd99:" + i + "::2"));
     }
     try (var network = new TestNetwork().build(2, 1).addSix().separate();
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var one = start(network, nodes, 1);
         var two = start(network, nodes, 2);
         var _ = Answerer.start(network.pod(2, 2), "pod", 8080);
@@ -196,7 +198,7 @@ class PodNetworkTest {
     }
     var reports = new SampleReporter();
     try (var network = new TestNetwork().build(3, 1);
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var one = start(network, nodes, 1);
         var two = start(network, nodes, 2);
         var _ = start(network, nodes, 3, reports);
@@ -211,11 +213,11 @@ class PodNetworkTest {
     }
   }
 
-  private PodNetwork start(TestNetwork network, Informer nodes, int number) {
+  private PodNetwork start(TestNetwork network, TypedInformer<Node> nodes, int number) {
     return start(network, nodes, number, new SampleReporter());
   }
 
-  private PodNetwork start(TestNetwork network, Informer nodes, int number, SampleReporter reports) {
+  private PodNetwork start(TestNetwork network, TypedInformer<Node> nodes, int number, SampleReporter reports) {
     var settings = new NetworkSettings("m" + number, directory.resolve("m" + number),
         directory.resolve("state" + number), directory.resolve("addresses"), network.machine(number).tools(), api);
     return PodNetwork.start(settings, nodes, CompletableFuture.completedFuture(null), InstantSource.system(),

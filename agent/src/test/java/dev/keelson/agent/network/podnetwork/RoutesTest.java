@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,9 +33,9 @@ class RoutesTest {
   /** A slip in one node's status must not end the network of all. */
   @Test
   void what_is_no_address_is_left_out() throws Exception {
-    assertEquals(new Peer("m1", List.of("10.99.0.1"), List.of()), Peer.of(new ObjectMapper().readTree("""
+    assertEquals(new Peer("m1", List.of("10.99.0.1"), List.of()), Peer.of(Node.of(new ObjectMapper().readTree("""
         {"metadata": {"name": "m1"}, "status": {"addresses": [{"type": "InternalIP", "address": "m1.example"},
-          {"type": "InternalIP", "address": "10.99.0.1"}]}}"""), PodRanges.of(List.of(), "m1")));
+          {"type": "InternalIP", "address": "10.99.0.1"}]}}""")), PodRanges.of(List.of(), "m1")));
   }
 
   @Test

@@ -14,7 +14,8 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class SampleNodes implements AutoCloseable {
   final TestNetwork network = new TestNetwork();
   final SampleReporter reports = new SampleReporter();
   private final MemoryApi api = new MemoryApi();
-  private final Informer informer = Informer.start(api, NODES, Selection.ALL, new Random(1));
+  private final TypedInformer<Node> informer = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
   private final Map<String, ObjectNode> nodes = new TreeMap<>();
   private final List<Answerer> answerers = new ArrayList<>();
   private final List<PodNetwork> agents = new ArrayList<>();
@@ -81,7 +82,7 @@ final class SampleNodes implements AutoCloseable {
     var annotations = node.at("/metadata/annotations").deepCopy();
     var seen = new CompletableFuture<Void>();
     var silence = informer.listen((_, after) -> after.filter(each -> ObjectKey.of(each).equals(ObjectKey.of(node))
-        && each.at("/metadata/annotations").equals(annotations)).ifPresent(_ -> seen.complete(null)));
+        && each.json().at("/metadata/annotations").equals(annotations)).ifPresent(_ -> seen.complete(null)));
     api.put(NODES, node);
     seen.join();
     silence.run();

@@ -13,7 +13,8 @@ import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -46,7 +47,7 @@ class RefusedPoliciesTest {
         IntStream.range(0, 200).mapToObj(i -> "'10." + i + ".0.0/17'").collect(Collectors.joining(", "))));
     api.put(NODES, SampleCluster.read("{metadata: {name: 'm1'}, spec: {podCIDRs: ['10.244.1.0/24']}}"));
     try (var network = new TestNetwork().build(1, 3);
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var policies = NetworkPolicies.start(new PolicySettings("m1", network.machine(1).toolsThatRefuse("192.0.2.0")),
             api, nodes, () -> Instant.EPOCH, new Random(1), reports.reporter());
         var _ = Answerer.start(network.pod(1, 2), "a", 8080);

@@ -4,12 +4,14 @@ import static dev.keelson.orchestrator.client.ResourceTypes.NAMESPACES;
 import static dev.keelson.orchestrator.client.ResourceTypes.NETWORK_POLICIES;
 import static dev.keelson.orchestrator.client.ResourceTypes.PODS;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,10 +69,11 @@ final class SamplePolicies {
   }
 
   RuleSet rules(Family family) {
-    Map<String, JsonNode> labels = namespaces.stream().collect(Collectors.toMap(
-        each -> each.at("/metadata/name").asText(), each -> each.at("/metadata/labels")));
-    return PolicyRules.of(policies,
-        new PodsByNamespace(labels, pods.stream().map(PolicyPod::of).flatMap(Optional::stream).toList()), HOME, family);
+    Map<String, Map<String, String>> labels = namespaces.stream().map(Namespace::of)
+        .collect(Collectors.toMap(Namespace::name, each -> each.metadata().labels()));
+    return PolicyRules.of(NetworkPolicy.TYPE.views(policies),
+        new PodsByNamespace(labels, pods.stream().map(Pod::of).map(PolicyPod::of).flatMap(Optional::stream).toList()),
+        HOME, family);
   }
 
   /** Makes them objects of an API. */

@@ -22,7 +22,8 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -104,7 +105,7 @@ class WhoReachesWhomTest {
       api.put(NODES, SampleCluster.read(
           "{metadata: {name: 'm%1$d'}, spec: {podCIDRs: ['10.244.%1$d.0/24']}}".formatted(machine)));
     }
-    var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
+    var nodes = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
     var services = start(ServiceBook.start(api, new Random(1)));
     for (int machine = 1; machine <= 2; machine++) {
       var tools = network.machine(machine).tools();

@@ -10,6 +10,7 @@ import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
@@ -38,10 +39,10 @@ class ForeignAddressesTest {
 
   private ServicePlans plans(ServiceBook services) {
     var addresses = new ClusterAddresses(Optional.of(InetAddress.ofLiteral("169.1.1.1")));
-    addresses.put(NodeAddresses.of(List.of(SampleCluster.read("""
+    addresses.put(NodeAddresses.of(Node.TYPE.views(List.of(SampleCluster.read("""
         {metadata: {name: 'm2'}, spec: {podCIDRs: ['10.244.2.0/24']},
          status: {addresses: [{type: 'InternalIP', address: '10.99.0.2'}],
-                  daemonEndpoints: {kubeletEndpoint: {Port: 11250}}}}""")), "m1"));
+                  daemonEndpoints: {kubeletEndpoint: {Port: 11250}}}}"""))), "m1"));
     services.synced().join();
     var plans = new ServicePlans(services, addresses, reports.reporter());
     services.listen(plans::note);

@@ -16,7 +16,9 @@ import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.nio.file.Files;
@@ -65,7 +67,8 @@ class IsolationTest {
 
   private ServiceProxy start(ProxySettings.Mode mode, Tools tools) {
     return start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools),
-        start(ServiceBook.start(api, new Random(1))), start(Informer.start(api, NODES, Selection.ALL, new Random(1))),
+        start(ServiceBook.start(api, new Random(1))),
+        start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
         () -> Instant.EPOCH, reports.reporter()));
   }
 
@@ -166,9 +169,9 @@ class IsolationTest {
     assertEquals(List.of("host port", "host port", "agent", "store", "dns", "refused", "web", "refused", "refused"),
         answers);
 
-    proxy.checkHostPorts(SampleCluster.read("""
+    proxy.checkHostPorts(Pod.of(SampleCluster.read("""
         {metadata: {namespace: 'a', name: 'p'},
-         spec: {containers: [{ports: [{hostPort: 53}, {hostPort: 6443}, {hostPort: 2379}]}]}}"""));
+         spec: {containers: [{ports: [{hostPort: 53}, {hostPort: 6443}, {hostPort: 2379}]}]}}""")));
     assertEquals(List.of("Warning HostPortReserved Pod a/p: Host port 2379 is not forwarded to the pod, because the"
         + " node needs it; choose another port"), reports.events());
   }

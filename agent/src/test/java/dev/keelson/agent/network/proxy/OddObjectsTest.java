@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.Answerer;
 import dev.keelson.agent.linux.tool.TestNetwork;
 import dev.keelson.agent.network.podnetwork.KernelSettings;
@@ -24,8 +25,9 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.seeds.Seeds;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -101,7 +103,8 @@ class OddObjectsTest {
     var node = api.list(NODES, Selection.ALL).items().getFirst();
     var off = node.deepCopy();
     off.withObject("/metadata/annotations")
-        .setAll(new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, false, true).changedAnnotations(node));
+        .setAll((ObjectNode) new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, false, true)
+        .changedAnnotations(Node.of(node)).json());
     api.put(NODES, off);
     awaitAnswer("guarded to 10.244.1.3", network.pod(1, 3), "10.244.1.2", 8080);
     awaitAnswer("silence", network.pod(1, 3), "10.96.1.1", 80);
@@ -195,7 +198,7 @@ class OddObjectsTest {
   private void startFirstNode(ProxySettings.Mode mode) throws Exception {
     var tools = network.machine(1).tools();
     InstantSource clock = () -> Instant.EPOCH;
-    var nodes = start(Informer.start(api, NODES, Selection.ALL, new Random(1)));
+    var nodes = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
     var policies = start(
         NetworkPolicies.start(new PolicySettings("m1", tools), api, nodes, clock, new Random(1), reports.reporter()));
     var settings = new NetworkSettings("m1", directory, directory.resolve("state"), directory, tools, api);

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.metrics.Page;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,11 +14,11 @@ final class ProxyMetricsTest {
   private Instant now = Instant.EPOCH.plusSeconds(100);
   private final ProxyMetrics metrics = new ProxyMetrics(() -> now);
 
-  private static Optional<ObjectNode> slice(Object triggerTime) {
+  private static Optional<EndpointSlice> slice(Object triggerTime) {
     var slice = JsonNodeFactory.instance.objectNode();
     slice.withObject("/metadata/annotations")
         .put("endpoints.kubernetes.io/last-change-trigger-time", triggerTime.toString());
-    return Optional.of(slice);
+    return Optional.of(EndpointSlice.of(slice));
   }
 
   @Test

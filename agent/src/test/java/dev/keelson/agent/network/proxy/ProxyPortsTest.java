@@ -3,7 +3,7 @@ package dev.keelson.agent.network.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.metrics.Family;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +18,7 @@ class ProxyPortsTest {
   private static final String TIME = "2026-01-02 03:04:05.000000006 +0000 UTC";
 
   private static HealthPort.Answer health(boolean healthy, String node, String path) {
-    Optional<ObjectNode> known = Optional.of(SampleCluster.read(node));
+    var known = Optional.of(Node.of(SampleCluster.read(node)));
     return new ProxyPorts(ProxySettings.Mode.NFTABLES, () -> healthy, () -> known,
         () -> Instant.parse("2026-01-02T03:04:05.000000006Z"), List::of).health(path);
   }

@@ -8,6 +8,8 @@ import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -102,8 +104,9 @@ public final class SampleCluster {
   }
 
   public List<PortPlan> plans(NodeLocation nodeLocation) {
-    return services.stream().flatMap(service -> Planner.plan(service, slices.stream()
+    return services.stream()
+        .flatMap(service -> Planner.plan(Service.of(service), EndpointSlice.TYPE.views(slices.stream()
         .filter(slice -> slice.path("metadata").path("labels").path("kubernetes.io/service-name").asText()
-            .equals(service.path("metadata").path("name").asText())).toList(), nodeLocation).stream()).toList();
+            .equals(service.path("metadata").path("name").asText())).toList()), nodeLocation).stream()).toList();
   }
 }

@@ -12,7 +12,8 @@ import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -73,7 +74,7 @@ class ServiceProxyTest {
   private void run(Work work) throws Exception {
     var settings = SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools());
     try (var services = ServiceBook.start(api, new Random(1));
-        var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+        var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var proxy = ServiceProxy.start(settings, services, nodes, () -> Instant.EPOCH,
             new SampleReporter().reporter())) {
       proxy.ready().get();

@@ -18,7 +18,8 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
@@ -129,7 +130,7 @@ class SelfTestTest {
     api.put(NODES, SampleCluster.read("{metadata: {name: 'm1'}, spec: {podCIDRs: ['10.244.1.0/24', 'fd00:1::/64']}}"));
     api.put(ResourceTypes.NETWORK_POLICIES, SampleCluster.read("{metadata: {namespace: 'default', name: 'deny'},"
         + " spec: {podSelector: {}, policyTypes: ['Ingress', 'Egress']}}"));
-    try (var nodes = Informer.start(api, NODES, Selection.ALL, new Random(1));
+    try (var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var policies = NetworkPolicies.start(new PolicySettings("m1", tools()), api, nodes, Instant::now,
             new Random(1), new SampleReporter().reporter())) {
       policies.ready().get();

@@ -3,11 +3,11 @@ package dev.keelson.agent.node.join;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,13 +39,13 @@ final class KnownServersTest {
     return KnownServers.open(data, List.of(kubeconfig()), List.of());
   }
 
-  private static List<ObjectNode> slice(String name, String... addresses) {
+  private static List<EndpointSlice> slice(String name, String... addresses) {
     var slice = JsonNodeFactory.instance.objectNode();
     slice.putObject("metadata").put("name", name);
     slice.putArray("ports").addObject().put("port", 6443);
     var endpoints = slice.putArray("endpoints");
     Stream.of(addresses).forEach(address -> endpoints.addObject().putArray("addresses").add(address));
-    return List.of(slice);
+    return List.of(EndpointSlice.of(slice));
   }
 
   @Test

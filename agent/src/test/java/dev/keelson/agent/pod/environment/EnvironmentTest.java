@@ -10,6 +10,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +47,7 @@ final class EnvironmentTest {
 
   private Map<String, String> variables(ObjectNode pod) throws ConfigFailure, InterruptedException {
     var environment = new Environment(new ReferencedObjects(api), Map.of("cpu", "2", "memory", "1Gi"));
-    return environment.of(pod, pod.path("spec").path("containers").path(0),
+    return environment.of(Pod.of(pod), Container.of(pod.at("/spec/containers/0")),
         new Addresses(List.of("10.1.0.2", "fd01::2"), List.of("192.168.0.1")),
         (volume, path) -> Optional.ofNullable(files.get(volume + "/" + path)).map(text -> text.getBytes(UTF_8)));
   }
@@ -223,7 +226,7 @@ final class EnvironmentTest {
 
   @Test
   void commands_get_their_values() throws ConfigFailure {
-    var texts = FakeApi.json("{'args': ['$(A)', 'x$', '$(', '$(NONE)', '$$(A)', '$$$(A)']}").path("args");
+    var texts = Container.of(FakeApi.json("{'args': ['$(A)', 'x$', '$(', '$(NONE)', '$$(A)', '$$$(A)']}")).args();
     assertEquals(List.of("1", "x$", "$(", "$(NONE)", "$(A)", "$1"), Environment.expand(texts, Map.of("A", "1")));
   }
 
@@ -238,7 +241,7 @@ final class EnvironmentTest {
   @Test
   void a_command_and_imports_that_repeat_a_large_value_are_refused() {
     var large = "x".repeat(1 << 20);
-    var command = FakeApi.json("{'args': " + Collections.nCopies(5_000, "'$(A)'") + "}").path("args");
+    var command = Container.of(FakeApi.json("{'args': " + Collections.nCopies(5_000, "'$(A)'") + "}")).args();
     assertThrows(ConfigFailure.class, () -> Environment.expand(command, Map.of("A", large)));
     api.with(ResourceTypes.CONFIG_MAPS,
         "{'metadata': {'name': 'l', 'namespace': 'ns'}, 'data': {'a': '" + large + "'}}");
@@ -250,7 +253,7 @@ final class EnvironmentTest {
   void large_objects_are_forgotten_before_small_ones() {
     var known = new KnownObjects();
     var references = IntStream.range(0, 100)
-        .mapToObj(i -> new Reference(ResourceTypes.CONFIG_MAPS, new ObjectKey("ns", "m" + i))).toList();
+        .mapToObj(i -> new Reference(ConfigMap.TYPE, new ObjectKey("ns", "m" + i))).toList();
     known.keep("pod", Set.copyOf(references));
     known.put(references.getFirst(), List.of(FakeApi.json("{'data': {'a': 'small'}}")));
     var large = FakeApi.json("{'data': {'a': '" + "x".repeat(1 << 20) + "'}}");
@@ -273,7 +276,7 @@ final class EnvironmentTest {
       return Optional.ofNullable(files.remove(path)).map(text -> text.getBytes(UTF_8));
     };
     assertEquals("blue 2 1 3", new Environment(new ReferencedObjects(api), Map.of())
-        .of(pod, pod.at("/spec/containers/0"), Addresses.UNKNOWN, deleting).get("ALL"));
+        .of(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Addresses.UNKNOWN, deleting).get("ALL"));
   }
 
   @Test

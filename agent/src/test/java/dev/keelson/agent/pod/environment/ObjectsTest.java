@@ -11,6 +11,8 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,7 @@ final class ObjectsTest {
       .with(ResourceTypes.CONFIG_MAPS, "{'metadata': {'name': 'config', 'namespace': 'ns'}}")
       .with(ResourceTypes.SECRETS, "{'metadata': {'name': 'pull', 'namespace': 'ns'}}")
       .with(ResourceTypes.SERVICES, "{'metadata': {'name': 'web', 'namespace': 'ns'}}")
-      .with(ReferencedObjects.RUNTIME_CLASSES, "{'metadata': {'name': 'r'}}");
+      .with(ResourceType.of(RuntimeClass.TYPE), "{'metadata': {'name': 'r'}}");
   private final ReferencedObjects objects = new ReferencedObjects(api);
 
   private void readManyOthers() throws InterruptedException {
@@ -40,17 +42,17 @@ final class ObjectsTest {
 
   @Test
   void everything_that_a_pod_needs_stays_known_until_it_is_released() throws InterruptedException {
-    objects.keep(POD);
+    objects.keep(Pod.of(POD));
     api.away(true);
-    assertFalse(objects.fetchMissing(POD));
+    assertFalse(objects.fetchMissing(Pod.of(POD)));
     api.away(false);
-    assertTrue(objects.fetchMissing(POD));
+    assertTrue(objects.fetchMissing(Pod.of(POD)));
     readManyOthers();
 
     api.away(true);
     assertTrue(objects.configMap("ns", "config").isPresent());
     assertTrue(objects.secret("ns", "pull").isPresent());
-    assertTrue(objects.object(ReferencedObjects.RUNTIME_CLASSES, ObjectKey.of("r")).isPresent());
+    assertTrue(objects.object(RuntimeClass.TYPE, ObjectKey.of("r")).isPresent());
     assertEquals(Optional.empty(), objects.secret("ns", "absent"));
     assertEquals(1, objects.services("ns").size());
 

@@ -3,7 +3,7 @@ package dev.keelson.agent.pod.environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,10 +19,10 @@ final class PodNamesTest {
       options timeout:1
       """;
 
-  private static ObjectNode pod(String spec) {
+  private static Pod pod(String spec) {
     var pod = FakeApi.json("{'metadata': {'name': 'web-0', 'namespace': 'ns'}}");
     pod.set("spec", FakeApi.json(spec));
-    return pod;
+    return Pod.of(pod);
   }
 
   private static DnsConfig dns(String spec) {
@@ -91,7 +91,7 @@ final class PodNamesTest {
     assertEquals("web-0.set.ns.svc.cluster.local",
         HostName.of(pod("{'subdomain': 'set', 'setHostnameAsFQDN': true}"), "cluster.local"));
     var lengthy = pod("{}");
-    lengthy.withObjectProperty("metadata").put("name", "a".repeat(62) + "-b");
+    lengthy.tree().withObjectProperty("metadata").put("name", "a".repeat(62) + "-b");
     assertEquals("a".repeat(62), HostName.of(lengthy));
   }
 

@@ -3,9 +3,10 @@ package dev.keelson.agent.pod.hook;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.probe.Commands;
 import dev.keelson.agent.pod.probe.wire.TestServers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HooksTest {
-  private static final ObjectNode POD =
-      (ObjectNode) TestServers.json("{'metadata': {'name': 'p', 'namespace': 'ns', 'uid': 'u1'}}");
+  private static final Pod POD =
+      Pod.of(TestServers.json("{'metadata': {'name': 'p', 'namespace': 'ns', 'uid': 'u1'}}"));
 
   private final List<String> ran = Collections.synchronizedList(new ArrayList<>());
   private Instant now = Instant.EPOCH;
@@ -33,12 +34,12 @@ final class HooksTest {
   }
 
   private void postStart(String hook) throws Exception {
-    hooks.postStart(
-        POD, TestServers.json("{'name': 'c', 'lifecycle': {'postStart': " + hook + "}}"), "id", TestServers.HOST);
+    hooks.postStart(POD, Container.of(TestServers.json("{'name': 'c', 'lifecycle': {'postStart': " + hook + "}}")),
+        "id", TestServers.HOST);
   }
 
   private void preStop(String hook, int grace) throws Exception {
-    hooks.preStop(POD, TestServers.json("{'name': 'c', 'lifecycle': {'preStop': " + hook + "}}"), "id",
+    hooks.preStop(POD, Container.of(TestServers.json("{'name': 'c', 'lifecycle': {'preStop': " + hook + "}}")), "id",
         TestServers.HOST,
         Duration.ofSeconds(grace));
   }

@@ -2,7 +2,6 @@ package dev.keelson.agent.pod.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Action;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.environment.FakeApi;
@@ -10,6 +9,7 @@ import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,58 +20,58 @@ import org.junit.jupiter.api.Test;
 final class PodLifecycleTest {
   private final List<String> reported = new ArrayList<>();
   private final List<String> failed = new ArrayList<>();
-  private final PodLifecycle<Pod> lifecycle = new PodLifecycle<>(
+  private final PodLifecycle<TestPod> lifecycle = new PodLifecycle<>(
       new Timers(Instant.EPOCH), _ -> new FragileRuntime(), (key, _) -> reported.add(key.name()));
 
-  private static final class Pod extends TrackedPod {
-    Pod(ObjectNode pod, PodRun run) {
+  private static final class TestPod extends TrackedPod {
+    TestPod(Pod pod, PodRun run) {
       super(pod, run);
     }
   }
 
   /** Each method fails for the pod that has its name. */
-  private final class FragileRuntime implements PodRuntime<Pod> {
-    private static void failFor(String name, ObjectNode pod) {
+  private final class FragileRuntime implements PodRuntime<TestPod> {
+    private static void failFor(String name, Pod pod) {
       if (ObjectKey.of(pod).name().equals(name)) {
         throw new IllegalStateException(name);
       }
     }
 
     @Override
-    public Optional<Pod> track(ObjectNode pod, PodRun run) {
+    public Optional<TestPod> track(Pod pod, PodRun run) {
       failFor("track", pod);
-      return Optional.of(new Pod(pod, run));
+      return Optional.of(new TestPod(pod, run));
     }
 
     @Override
-    public void adopt(Pod tracked) {}
+    public void adopt(TestPod tracked) {}
 
     @Override
-    public void act(Pod tracked, Action action) {
+    public void act(TestPod tracked, Action action) {
       failFor("act", tracked.pod());
     }
 
     @Override
-    public void changed(Pod tracked) {}
+    public void changed(TestPod tracked) {}
 
     @Override
-    public Optional<PendingResize> admitResize(Pod tracked, ObjectNode resized) {
+    public Optional<PendingResize> admitResize(TestPod tracked, Pod resized) {
       return Optional.empty();
     }
 
     @Override
-    public void resize(Pod tracked, ResizePlan plan, Consumer<ResizeResult> done) {}
+    public void resize(TestPod tracked, ResizePlan plan, Consumer<ResizeResult> done) {}
 
     @Override
-    public void gone(Pod tracked) {}
+    public void gone(TestPod tracked) {}
 
     @Override
-    public void failed(ObjectNode pod, RuntimeException cause) {
+    public void failed(Pod pod, RuntimeException cause) {
       failed.add(ObjectKey.of(pod).name());
     }
 
     @Override
-    public List<String> hostAddresses(Pod tracked) {
+    public List<String> hostAddresses(TestPod tracked) {
       failFor("addresses", tracked.pod());
       return List.of("10.0.0.1");
     }
@@ -82,9 +82,10 @@ final class PodLifecycleTest {
   }
 
   private void change(String name, int version, String status) {
-    lifecycle.podChanged(Optional.empty(), Optional.of(FakeApi.json(("{'metadata': {'name': '%1$s', 'namespace': 'ns',"
+    var pod = FakeApi.json(("{'metadata': {'name': '%1$s', 'namespace': 'ns',"
         + " 'uid': '%1$s', 'resourceVersion': '%2$d'}, 'spec': {'containers': [{'name': 'c', 'image': 'i'}]},"
-        + " 'status': %3$s}").formatted(name, version, status))));
+        + " 'status': %3$s}").formatted(name, version, status));
+    lifecycle.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ final class ReportsTest {
   void a_report_is_written_again_until_the_pod_has_it() throws InterruptedException {
     var server = new BusyServer();
     try (var reports = Reports.start(new RestClient(server), 1, InstantSource.system())) {
-      reports.offer(new ObjectKey("ns", "p"), new Report("u1", JsonNodeFactory.instance.objectNode(), true));
+      reports.offer(new ObjectKey("ns", "p"), new Report("u1", PodStatus.empty(), true));
       var methods = new ArrayList<String>();
       for (int i = 0; i < 4; i++) {
         methods.add(String.valueOf(server.methods.poll(1, TimeUnit.MINUTES)));
@@ -85,7 +86,7 @@ final class ReportsTest {
       throws IOException, InterruptedException {
     var status = JsonNodeFactory.instance.objectNode();
     status.putArray("containerStatuses").addObject().putObject("state").putObject("terminated");
-    UnsentReports.open(directory).keep(new ObjectKey("ns", "p"), new Report("u1", status, true));
+    UnsentReports.open(directory).keep(new ObjectKey("ns", "p"), new Report("u1", PodStatus.of(status), true));
     try (var reports = Reports.start(new RestClient(new LaterServer()), 1, InstantSource.system(), directory)) {
       reports.catchUp();
     }

@@ -16,6 +16,8 @@ import dev.keelson.agent.pod.resize.PendingResize;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,36 +44,37 @@ final class ResizesTest {
   private final List<String> asked = new ArrayList<>();
 
   private Optional<String> error = Optional.empty();
-  private PodLifecycle<Pod> lifecycle = agent();
+  private PodLifecycle<TestPod> lifecycle = agent();
 
-  private static final class Pod extends TrackedPod {
-    Pod(ObjectNode pod, PodRun run) {
+  private static final class TestPod extends TrackedPod {
+    TestPod(Pod pod, PodRun run) {
       super(pod, run);
     }
   }
 
-  private final class InstantRuntime implements PodRuntime<Pod> {
-    private final BiConsumer<Pod, Signal> signals;
+  private final class InstantRuntime implements PodRuntime<TestPod> {
+    private final BiConsumer<TestPod, Signal> signals;
 
-    InstantRuntime(BiConsumer<Pod, Signal> signals) {
+    InstantRuntime(BiConsumer<TestPod, Signal> signals) {
       this.signals = signals;
     }
 
     @Override
-    public Optional<Pod> track(ObjectNode pod, PodRun run) {
-      return Optional.of(new Pod(pod, run));
+    public Optional<TestPod> track(Pod pod, PodRun run) {
+      return Optional.of(new TestPod(pod, run));
     }
 
     @Override
-    public void adopt(Pod pod) {}
+    public void adopt(TestPod pod) {}
 
     @Override
-    public void act(Pod pod, Action action) {
+    public void act(TestPod pod, Action action) {
       switch (action) {
         case Action.CreateSandbox _ -> answer(pod, new Signal.SandboxCreated(List.of("10.0.0.7")));
         case Action.PullImage(var container) -> answer(pod, new Signal.ImagePulled(container.name(), Optional.empty()));
         case Action.StartContainer(var container, _) -> {
-          asked.add("start " + container.name() + " " + container.json().at("/resources/requests/cpu").asText());
+          asked.add("start " + container.name() + " "
+              + container.definition().json().at("/resources/requests/cpu").asText());
           answer(pod, new Signal.Started(container.name(), new Instance("id", "i", "digest")));
         }
         case Action.StopContainer(var container, _) -> answer(pod, new Signal.Exited(container.name(), End.of(0)));
@@ -81,43 +84,43 @@ final class ResizesTest {
       }
     }
 
-    private void answer(Pod pod, Signal signal) {
+    private void answer(TestPod pod, Signal signal) {
       timers.after(Duration.ZERO, () -> signals.accept(pod, signal));
     }
 
     @Override
-    public Optional<PendingResize> admitResize(Pod pod, ObjectNode resized) {
+    public Optional<PendingResize> admitResize(TestPod pod, Pod resized) {
       var others = lifecycle.pods().stream().filter(other -> !other.equals(pod) && !other.run().hasEnded());
-      return ResizeChecks.refusal(NODE, others.map(Pod::pod).toList(), pod.pod(), resized);
+      return ResizeChecks.refusal(Node.of(NODE), others.map(TestPod::pod).toList(), pod.pod(), resized);
     }
 
     @Override
-    public void resize(Pod pod, ResizePlan plan, Consumer<ResizeResult> done) {
+    public void resize(TestPod pod, ResizePlan plan, Consumer<ResizeResult> done) {
       asked.add("resize " + plan.containers().keySet().stream().sorted().toList());
       var result = new ResizeResult(error.isEmpty() ? plan.containers().keySet() : Set.of(), error);
       timers.after(Duration.ZERO, () -> done.accept(result));
     }
 
     @Override
-    public void changed(Pod pod) {}
+    public void changed(TestPod pod) {}
 
     @Override
-    public void gone(Pod pod) {}
+    public void gone(TestPod pod) {}
 
     @Override
-    public void failed(ObjectNode pod, RuntimeException cause) {
+    public void failed(Pod pod, RuntimeException cause) {
       throw cause;
     }
 
     @Override
-    public List<String> hostAddresses(Pod pod) {
+    public List<String> hostAddresses(TestPod pod) {
       return List.of("10.0.0.1");
     }
   }
 
-  private PodLifecycle<Pod> agent() {
+  private PodLifecycle<TestPod> agent() {
     return new PodLifecycle<>(timers, InstantRuntime::new, (key, report) -> {
-      var status = report.status().deepCopy();
+      var status = report.status().tree().deepCopy();
       status.withArrayProperty("conditions").removeIf(each -> each.has("$patch"));
       var pod = pod(key.name()).deepCopy();
       pod.set("status", status);
@@ -144,7 +147,7 @@ final class ResizesTest {
 
   private void store(ObjectNode pod) {
     api.put(Metadata.name(pod), pod);
-    lifecycle.podChanged(Optional.empty(), Optional.of(pod));
+    lifecycle.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
     after(0);
   }
 
@@ -175,7 +178,7 @@ final class ResizesTest {
   }
 
   private void delete(String name) {
-    lifecycle.podChanged(Optional.of(requireNonNull(api.remove(name))), Optional.empty());
+    lifecycle.podChanged(Optional.of(Pod.of(requireNonNull(api.remove(name)))), Optional.empty());
     after(0);
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.agent.pod.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import org.junit.jupiter.api.Test;
 
 final class StatusPatchTest {
@@ -12,7 +13,7 @@ final class StatusPatchTest {
     status.putArray("podIPs").addObject().put("ip", "10.0.0.8");
     var before = status.deepCopy();
     assertEquals("{\"metadata\":{\"uid\":\"u1\"},\"status\":{\"phase\":\"Running\",\"podIPs\":[{\"ip\":\"10.0.0.8\"},"
-        + "{\"$patch\":\"replace\"}]}}", StatusPatch.of(new Report("u1", status, false)).toString());
+        + "{\"$patch\":\"replace\"}]}}", StatusPatch.of(new Report("u1", PodStatus.of(status), false)).toString());
     assertEquals(before, status);
   }
 }

@@ -3,8 +3,8 @@ package dev.keelson.agent.pod.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ final class UnsentReportsTest {
 
   private static Report report(String state) throws IOException {
     var status = new ObjectMapper().readTree("{\"containerStatuses\": [{\"state\": {\"" + state + "\": {}}}]}");
-    return new Report("u1", (ObjectNode) status, false);
+    return new Report("u1", PodStatus.of(status), false);
   }
 
   @Test

@@ -8,7 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.pod.Signal;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +59,7 @@ final class ProberTest {
   }
 
   private void begin(Prober prober, ObjectNode pod, Instant since) {
-    prober.begin(pod, PodSpec.of(pod).containers().getFirst(), "id", "10.0.0.7", since, this::receive,
+    prober.begin(Pod.of(pod), RunSpec.of(Pod.of(pod)).containers().getFirst(), "id", "10.0.0.7", since, this::receive,
         (reason, message) -> said.add(reason + ": " + message));
   }
 
@@ -103,7 +104,7 @@ final class ProberTest {
     var series = "prober_probe_total{container='c',namespace='ns',pod='p',pod_uid='u',probe_type='Readiness',result=";
     assertEquals(2, page.value(series + "'successful'}"));
     assertEquals(1, page.value(series + "'failed'}"));
-    prober.forget(pod);
+    prober.forget(Pod.of(pod));
     received(10);
     assertEquals("", Page.of(prober.metrics()).text());
   }

@@ -2,11 +2,11 @@ package dev.keelson.agent.pod.probe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.probe.ProbeResult.Verdict;
 import dev.keelson.agent.pod.probe.wire.TestServers;
-import dev.keelson.agent.pod.spec.PodSpec;
+import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -74,9 +74,9 @@ final class ThreadProbeLoopTest {
     };
     try (var prober = Prober.start(commands, () -> Instant.EPOCH, new Random(1))) {
       var received = new CompletableFuture<Signal>();
-      var pod = (ObjectNode) TestServers.json(
-          "{'spec': {'containers': [{'name': 'c', 'readinessProbe': {'exec': {'command': ['x']}}}]}}");
-      var container = PodSpec.of(pod).containers().getFirst();
+      var pod = Pod.of(TestServers.json(
+          "{'spec': {'containers': [{'name': 'c', 'readinessProbe': {'exec': {'command': ['x']}}}]}}"));
+      var container = RunSpec.of(pod).containers().getFirst();
       prober.begin(pod, container, "hangs", TestServers.HOST, Instant.EPOCH, _ -> { }, (_, _) -> { });
       prober.begin(pod, container, "answers", TestServers.HOST, Instant.EPOCH, received::complete, (_, _) -> { });
       assertEquals(new Signal.Probed("c", true), await(received));

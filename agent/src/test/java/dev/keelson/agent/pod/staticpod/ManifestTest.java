@@ -37,7 +37,7 @@ final class ManifestTest {
 
   private static ObjectNode pod(String text) throws BadManifest {
     return Manifest.pod(TextFile.decodeLeniently("", text.getBytes(StandardCharsets.UTF_8)).text(), "/etc/web.yaml",
-        "node1", _ -> {});
+        "node1", _ -> {}).tree();
   }
 
   private static String refusal(String text) {
@@ -106,7 +106,8 @@ final class ManifestTest {
 
   @Test
   void utf16_gives_the_same_pod() throws Exception {
-    assertEquals(pod(WEB), Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1", _ -> {}));
+    assertEquals(pod(WEB),
+        Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1", _ -> {}).tree());
   }
 
   @ParameterizedTest

@@ -11,7 +11,10 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -48,7 +51,7 @@ final class StaticPodsTest {
     var node = JsonNodeFactory.instance.objectNode();
     node.putObject("metadata").put("name", "n1").put("uid", "uid-of-n1");
     mirrors = MirrorPods.start(
-        api, () -> Optional.of(node), (_, report) -> written.add(report), InstantSource.system());
+        api, () -> Optional.of(Node.of(node)), (_, report) -> written.add(report), InstantSource.system());
     pods = new StaticPods(Optional.of(directory), "n1", mirrors, InstantSource.system());
   }
 
@@ -62,14 +65,14 @@ final class StaticPodsTest {
   void a_pod_of_the_api_is_no_static_one_whatever_it_says() {
     var pod = JsonNodeFactory.instance.objectNode();
     pod.putObject("metadata").putObject("annotations").put("kubernetes.io/config.source", "file").put("a", "b");
-    StaticPods.removeMirrorMark(pod);
+    StaticPods.removeMirrorMark(Pod.of(pod));
     assertEquals("{\"metadata\":{\"annotations\":{\"a\":\"b\"}}}", pod.toString());
   }
 
-  private void changed(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    after.ifPresent(pod -> newest = pod);
-    reported.add(after.map(pod -> (pod.at("/metadata/deletionTimestamp").isMissingNode() ? "run " : "end ")
-        + pod.at("/spec/containers/0/image").asText()).orElse("forget"));
+  private void changed(Optional<Pod> before, Optional<Pod> after) {
+    after.ifPresent(pod -> newest = pod.tree());
+    reported.add(after.map(pod -> (pod.json().at("/metadata/deletionTimestamp").isMissingNode() ? "run " : "end ")
+        + pod.json().at("/spec/containers/0/image").asText()).orElse("forget"));
   }
 
   private String next() throws InterruptedException {
@@ -79,7 +82,7 @@ final class StaticPodsTest {
   /** As the node says it of the pod that it was told of last. */
   private void report(String phase, boolean remove) {
     pods.reports((_, report) -> reported.add("other " + report.uid())).accept(KEY, new Report(
-        newest.at("/metadata/uid").asText(), JsonNodeFactory.instance.objectNode().put("phase", phase), remove));
+        newest.at("/metadata/uid").asText(), PodStatus.empty().setPhaseText(phase), remove));
   }
 
   private void save(String text) throws Exception {
@@ -119,7 +122,7 @@ final class StaticPodsTest {
   @Test
   void the_api_has_a_copy_that_comes_back() throws Exception {
     save(POD.formatted("one"));
-    try (var informer = Informer.start(api, ResourceTypes.PODS, Selection.ALL, new Random(1))) {
+    try (var informer = TypedInformer.start(api, Pod.TYPE, Selection.ALL, new Random(1))) {
       informer.listen(mirrors::changed);
       pods.start(this::changed);
       report("Running", false);
@@ -146,7 +149,7 @@ final class StaticPodsTest {
       var report = written.poll(2, TimeUnit.MINUTES);
       assertNotNull(report, () -> "no copy after " + before);
       if (!report.uid().equals(before)) {
-        assertEquals("Running", report.status().path("phase").asText());
+        assertEquals("Running", report.status().tree().path("phase").asText());
         return report.uid();
       }
     }

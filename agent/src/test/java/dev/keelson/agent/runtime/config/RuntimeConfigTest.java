@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.DnsConfig;
@@ -21,7 +20,8 @@ import dev.keelson.agent.runtime.cri.proto.ProfileType;
 import dev.keelson.agent.runtime.cri.proto.Signal;
 import dev.keelson.agent.runtime.image.PullCredentials;
 import dev.keelson.agent.volume.MountPoint;
-import dev.keelson.agent.volume.Propagation;
+import dev.keelson.orchestrator.types.core.v1.MountPropagationMode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +35,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RuntimeConfigTest {
   private static final Image ROOTS = Image.newBuilder().setUid(Int64Value.newBuilder().setValue(0)).build();
 
-  private static ObjectNode pod(String spec) throws JsonProcessingException {
-    return (ObjectNode) new ObjectMapper().readTree(("{'metadata': {'name': 'p', 'namespace': 'ns', 'uid': 'u1',"
-        + " 'labels': {'app': 'web'}}, 'spec': " + spec + "}").replace('\'', '"'));
+  private static Pod pod(String spec) throws JsonProcessingException {
+    return Pod.of(new ObjectMapper().readTree(("{'metadata': {'name': 'p', 'namespace': 'ns', 'uid': 'u1',"
+        + " 'labels': {'app': 'web'}}, 'spec': " + spec + "}").replace('\'', '"')));
   }
 
   private static PodSandboxConfig sandbox(String spec) throws JsonProcessingException {
@@ -48,8 +48,8 @@ final class RuntimeConfigTest {
   private static LinuxContainerSecurityContext security(String spec, Image image)
       throws JsonProcessingException, ConfigFailure {
     var pod = pod(spec);
-    var tree = pod.path("spec");
-    return SecurityContext.of(Namespaces.of(tree), pod, tree.path("containers").path(0), image,
+    var tree = pod.spec();
+    return SecurityOptions.of(Namespaces.of(tree), pod, tree.containers().get(0), image,
         false);
   }
 
@@ -107,8 +107,8 @@ final class RuntimeConfigTest {
       throws JsonProcessingException, ConfigFailure {
     var pod = pod("{'securityContext': {'appArmorProfile': {'type': 'Localhost', 'localhostProfile': 'of-pod'}},"
         + " 'containers': [{'name': 'c', 'securityContext': {" + own + "}}]}");
-    pod.withObject("/metadata/annotations").put("container.apparmor.security.beta.kubernetes.io/c", value);
-    return SecurityContext.of(Namespaces.of(pod.path("spec")), pod, pod.at("/spec/containers/0"), ROOTS, false);
+    pod.tree().withObject("/metadata/annotations").put("container.apparmor.security.beta.kubernetes.io/c", value);
+    return SecurityOptions.of(Namespaces.of(pod.spec()), pod, pod.spec().containers().get(0), ROOTS, false);
   }
 
   @ParameterizedTest
@@ -132,13 +132,13 @@ final class RuntimeConfigTest {
   void a_container_and_its_mounts_get_the_user_namespace_of_the_sandbox() throws Exception {
     var spec = "{'hostUsers': false, 'containers': [{'name': 'c'}]}";
     var pod = pod(spec);
-    var container = pod.at("/spec/containers/0");
+    var container = pod.spec().containers().get(0);
     var namespaces =
-        Namespaces.of(pod.path("spec"), SandboxConfig.withUsers(sandbox(spec), 1L << 31, 65_536), Optional.empty());
-    var directory = new MountPoint("/v", "/pods/u1/x", false, false, Propagation.NONE);
+        Namespaces.of(pod.spec(), SandboxConfig.withUsers(sandbox(spec), 1L << 31, 65_536), Optional.empty());
+    var directory = new MountPoint("/v", "/pods/u1/x", false, false, MountPropagationMode.NONE);
     var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(),
         List.of(directory, directory.from(new MountPoint.ImageSource("sha256:2", "etc")))).config(
-            SecurityContext.of(namespaces, pod, container, ROOTS, false), ContainerResources.of(pod, container, 1));
+            SecurityOptions.of(namespaces, pod, container, ROOTS, false), ContainerResources.of(pod, container, 1));
     var users = config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
     assertEquals(1L << 31, Integer.toUnsignedLong(users.getUids(0).getHostId()));
     assertEquals(users.getUidsList(), config.getMounts(0).getGidMappingsList());
@@ -146,7 +146,7 @@ final class RuntimeConfigTest {
     assertEquals(List.of("sha256:2", "etc", "", true, 0), List.of(image.getImage().getImage(),
         image.getImageSubPath(), image.getHostPath(), image.getReadonly(), image.getUidMappingsCount()));
     assertEquals("sha256:2", config.getAnnotationsOrThrow(Labels.VOLUME_IMAGES));
-    assertThrows(ConfigFailure.class, () -> Namespaces.of(pod.path("spec"), sandbox(spec), Optional.empty()));
+    assertThrows(ConfigFailure.class, () -> Namespaces.of(pod.spec(), sandbox(spec), Optional.empty()));
   }
 
   @ParameterizedTest
@@ -161,9 +161,9 @@ final class RuntimeConfigTest {
     var pod = pod("{'volumes': [{'name': 's', 'secret': {}}, {'name': 'h', 'hostPath': {}}, {'name': 'v',"
         + " 'persistentVolumeClaim': {}}], 'containers': [{'name': 'c', 'volumeMounts': [{'name': 's', 'mountPath':"
         + " '/s'}, {'name': 'h', 'mountPath': 'h', 'subPath': 'etc'}, {'name': 'v', 'mountPath': '/v'}]}]}");
-    var container = pod.at("/spec/containers/0");
+    var container = pod.spec().containers().get(0);
     var mounts = Stream.of("/s", "/h", "/v", "/etc/hosts")
-        .map(path -> new MountPoint(path, "/pods/u1/x", false, false, Propagation.NONE)).toList();
+        .map(path -> new MountPoint(path, "/pods/u1/x", false, false, MountPropagationMode.NONE)).toList();
     var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), mounts)
         .config(LinuxContainerSecurityContext.getDefaultInstance(), ContainerResources.of(pod, container, 1 << 30));
     assertEquals(List.of("/s", "/etc/hosts"),
@@ -176,7 +176,7 @@ final class RuntimeConfigTest {
   void the_default_seccomp_profile_is_for_containers_that_name_none(String own, boolean enabled, ProfileType expected)
       throws JsonProcessingException, ConfigFailure {
     var pod = pod("{'containers': [{'name': 'c', 'securityContext': " + own + "}]}");
-    assertEquals(expected, SecurityContext.of(Namespaces.of(pod.path("spec")), pod, pod.at("/spec/containers/0"), ROOTS,
+    assertEquals(expected, SecurityOptions.of(Namespaces.of(pod.spec()), pod, pod.spec().containers().get(0), ROOTS,
         enabled).getSeccomp().getProfileType());
   }
 
@@ -222,7 +222,7 @@ final class RuntimeConfigTest {
   void the_runtime_is_told_the_signal_that_a_pod_names(String name, Signal expected)
       throws JsonProcessingException, ConfigFailure {
     var pod = pod("{'containers': [{'name': 'c', 'lifecycle': {'stopSignal': '" + name + "'}}]}");
-    var container = pod.at("/spec/containers/0");
+    var container = pod.spec().containers().get(0);
     var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(), List.of())
         .config(LinuxContainerSecurityContext.getDefaultInstance(), ContainerResources.of(pod, container, 1 << 30));
     assertEquals(expected, config.getStopSignal());

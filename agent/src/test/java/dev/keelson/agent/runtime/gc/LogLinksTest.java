@@ -3,7 +3,7 @@ package dev.keelson.agent.runtime.gc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +26,10 @@ final class LogLinksTest {
     Files.writeString(log, "hello");
   }
 
-  private static ObjectNode pod(String name) {
+  private static Pod pod(String name) {
     var pod = JsonNodeFactory.instance.objectNode();
     pod.putObject("metadata").put("name", name).put("namespace", "ns");
-    return pod;
+    return Pod.of(pod);
   }
 
   private List<String> names() throws IOException {

@@ -7,6 +7,7 @@ import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ final class CredentialKeyTest {
         + " {'.dockerconfigjson': '" + Base64.getEncoder().encodeToString(auths.getBytes(UTF_8)) + "'}}");
     var pod = FakeApi.json("{'metadata': {'namespace': 'ns'}, 'spec': {'imagePullSecrets': [{'name': 's'}]}}");
     assertEquals(List.of("team https://r.example", "host https://r.example", "any https://r.example"),
-        new PullCredentials(new ReferencedObjects(api)).of(pod, "r.example/team/app").stream()
+        new PullCredentials(new ReferencedObjects(api)).of(Pod.of(pod), "r.example/team/app").stream()
             .map(login -> login.getUsername() + " " + login.getServerAddress()).toList());
   }
 }

@@ -14,6 +14,9 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,18 +62,19 @@ final class ProvisionerTest {
     provisioner.offer();
     var own = api.get(ResourceTypes.STORAGE_CLASSES, ObjectKey.of("local"));
     assertEquals("WaitForFirstConsumer", own.path("volumeBindingMode").asText());
-    assertTrue(LocalVolume.isUsualClass(own));
+    assertTrue(LocalVolume.isUsualClass(StorageClass.of(own)));
     api.without(ResourceTypes.STORAGE_CLASSES, "", "local").with(ResourceTypes.STORAGE_CLASSES,
         "{'metadata': {'name': 'x', 'annotations': {'storageclass.kubernetes.io/is-default-class': 'true'}}}");
     provisioner.offer();
-    assertFalse(LocalVolume.isUsualClass(api.get(ResourceTypes.STORAGE_CLASSES, ObjectKey.of("local"))));
+    assertFalse(LocalVolume.isUsualClass(StorageClass.of(api.get(ResourceTypes.STORAGE_CLASSES,
+        ObjectKey.of("local")))));
   }
 
   @Test
   void a_claim_gets_a_directory_of_the_node_where_its_pod_goes() throws IOException {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
-    provisioner.make(claim);
-    provisioner.make(claim);
+    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.make(PersistentVolumeClaim.of(claim));
     assertEquals(0777, Permissions.of(directory.resolve("pvc-c1")));
     assertEquals(List.of("ProvisioningSucceeded: Successfully provisioned volume pvc-c1"), events);
     assertEquals(FakeApi.json("""
@@ -85,28 +89,28 @@ final class ProvisionerTest {
 
   @Test
   void claims_of_other_nodes_and_devices_get_nothing() throws IOException {
-    provisioner.make(FakeApi.json(CLAIM.formatted("n2", "Filesystem")));
+    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n2", "Filesystem"))));
     assertEquals(List.of(), events);
-    provisioner.make(FakeApi.json(CLAIM.formatted("n1", "Block")));
+    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Block"))));
     assertEquals(List.of("ProvisioningFailed: volumes of the class local are directories, not block devices"), events);
     assertEquals(List.of(), volumes());
   }
 
   @Test
   void what_its_claim_has_left_is_deleted_with_its_data() throws IOException {
-    provisioner.make(FakeApi.json(CLAIM.formatted("n1", "Filesystem")));
+    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
     var data = directory.resolve("pvc-c1/data");
     Files.writeString(data, "x");
     var volume = volumes().getFirst();
-    provisioner.delete(volume);
+    provisioner.delete(PersistentVolume.of(volume));
     assertTrue(Files.exists(data));
     volume.putObject("status").put("phase", "Released");
     volume.withObjectProperty("spec").put("persistentVolumeReclaimPolicy", "Retain");
-    provisioner.delete(volume);
+    provisioner.delete(PersistentVolume.of(volume));
     assertTrue(Files.exists(data));
     volume.withObjectProperty("spec").put("persistentVolumeReclaimPolicy", "Delete");
-    provisioner.delete(volume);
-    provisioner.delete(volume);
+    provisioner.delete(PersistentVolume.of(volume));
+    provisioner.delete(PersistentVolume.of(volume));
     assertEquals(List.of(), volumes());
     assertFalse(Files.exists(data.getParent()));
   }
@@ -122,14 +126,14 @@ final class ProvisionerTest {
         "{'metadata': {'name': 'manual'}, 'provisioner': 'kubernetes.io/no-provisioner', 'reclaimPolicy': 'Retain'}");
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").put("storageClassName", "absent");
-    assertThrows(Refusal.class, () -> provisioner.make(claim));
+    assertThrows(Refusal.class, () -> provisioner.make(PersistentVolumeClaim.of(claim)));
     claim.withObject("/spec").put("storageClassName", "");
-    provisioner.make(claim);
+    provisioner.make(PersistentVolumeClaim.of(claim));
     claim.withObject("/spec").put("storageClassName", "manual");
-    provisioner.make(claim);
+    provisioner.make(PersistentVolumeClaim.of(claim));
     claim.withObject("/spec").put("storageClassName", "local");
     claim.withObject("/metadata/annotations").put("volume.beta.kubernetes.io/storage-class", "manual");
-    provisioner.make(claim);
+    provisioner.make(PersistentVolumeClaim.of(claim));
     var other = "ProvisioningFailed: storage class \"manual\" has the provisioner kubernetes.io/no-provisioner,"
         + " not local.keelson.dev";
     assertEquals(List.of("ProvisioningFailed: the claim has no storage class", other, other), events);
@@ -140,7 +144,7 @@ final class ProvisionerTest {
   void a_claim_with_an_attributes_class_is_refused() throws IOException {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").put("volumeAttributesClassName", "gold");
-    provisioner.make(claim);
+    provisioner.make(PersistentVolumeClaim.of(claim));
     assertTrue(events.getFirst().endsWith("without volumeAttributesClassName"), events::toString);
     assertNothingWasMade();
   }
@@ -150,7 +154,7 @@ final class ProvisionerTest {
   void a_claim_that_an_empty_directory_cannot_satisfy_is_refused(String field, String named) throws IOException {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").putObject(field).put("name", "x");
-    provisioner.make(claim);
+    provisioner.make(PersistentVolumeClaim.of(claim));
     assertTrue(events.getFirst().startsWith("ProvisioningFailed") && events.getFirst().endsWith(named),
         events::toString);
     assertNothingWasMade();

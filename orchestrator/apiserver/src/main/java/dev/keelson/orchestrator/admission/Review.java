@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.user.User;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,6 +29,19 @@ public record Review(
     boolean dryRun,
     ObjectNode options,
     Consumer<String> warnings) {
+  /** The caller knows the kind from the subject. The object may not be validated yet. */
+  public <T extends ApiObject> Optional<T> object(ObjectType<T> type) {
+    return object.map(type::view);
+  }
+
+  public <T extends ApiObject> Optional<T> old(ObjectType<T> type) {
+    return old.map(type::view);
+  }
+
+  public boolean creates(ObjectType<?> type) {
+    return operation == Operation.CREATE && subject.is(type);
+  }
+
   /** This write is refused, in the words of kube-apiserver's admission. */
   public Refusal forbidden(String why) {
     var resource = subject.resource();
@@ -56,9 +71,14 @@ public record Review(
       return subresource.isEmpty() && resource.group().equals(group) && resource.plural().equals(plural);
     }
 
+    public boolean is(ObjectType<?> type) {
+      return is(type, "");
+    }
+
     /** Whether this is that subresource of the resource. */
-    public boolean is(String group, String plural, String sub) {
-      return subresource.equals(sub) && resource.group().equals(group) && resource.plural().equals(plural);
+    public boolean is(ObjectType<?> type, String sub) {
+      return subresource.equals(sub) && resource.group().equals(type.group())
+          && resource.plural().equals(type.plural());
     }
   }
 }

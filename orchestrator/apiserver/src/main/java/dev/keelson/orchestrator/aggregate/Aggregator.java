@@ -1,11 +1,8 @@
 package dev.keelson.orchestrator.aggregate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.relay.Relay;
@@ -13,6 +10,8 @@ import dev.keelson.orchestrator.relay.ServerDialer;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceSpec;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
@@ -22,7 +21,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,11 +72,11 @@ public final class Aggregator {
    *
    * @return whether calls go elsewhere than before
    */
-  public synchronized boolean put(ObjectNode service) {
-    var name = Metadata.name(service);
-    var spec = service.path("spec");
+  public synchronized boolean put(APIService service) {
+    var name = service.name();
+    var spec = service.spec();
     var known = registrations.get(name);
-    if (!spec.path("service").isObject()) {
+    if (!spec.hasService()) {
       registrations.remove(name);
     } else if (known == null || !known.spec().equals(spec)) {
       register(name, spec);
@@ -86,7 +84,7 @@ public final class Aggregator {
     return !Optional.ofNullable(registrations.get(name)).equals(Optional.ofNullable(known));
   }
 
-  private void register(String name, JsonNode spec) {
+  private void register(String name, APIServiceSpec spec) {
     try {
       registrations.put(name, new Registration(
           name, spec, new Relay(dialer(spec), sandboxed, this::introduction, names::include), random));
@@ -105,16 +103,14 @@ public final class Aggregator {
     }
   }
 
-  private ServerDialer dialer(JsonNode spec)
-      throws IOException, GeneralSecurityException {
-    var authorities = new String(
-        Base64.getDecoder().decode(spec.path("caBundle").asText("")), StandardCharsets.UTF_8);
-    return new ServerDialer(addressPolicy, shown, authorities, spec.path("insecureSkipTLSVerify").asBoolean()
-        ? Optional.empty() : Optional.of(ServiceAddress.host(spec.path("service"))));
+  private ServerDialer dialer(APIServiceSpec spec) throws IOException, GeneralSecurityException {
+    var authorities = new String(spec.caBundle(), StandardCharsets.UTF_8);
+    return new ServerDialer(addressPolicy, shown, authorities, spec.insecureSkipTLSVerify()
+        ? Optional.empty() : Optional.of(ServiceAddress.host(Registration.service(spec))));
   }
 
-  public synchronized void remove(ObjectNode service) {
-    registrations.remove(Metadata.name(service));
+  public synchronized void remove(APIService service) {
+    registrations.remove(service.name());
   }
 
   /** Headers that tell the aggregated server who the user is (request-header authentication). */

@@ -1,22 +1,23 @@
 package dev.keelson.orchestrator.aggregate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.discovery.AggregatedVersion;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.openapi.AggregatedDocument;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceCondition;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class Availability implements AutoCloseable {
    *
    * @param number of the check, in the order in which checks began
    */
-  private record Result(long number, JsonNode resources) {}
+  private record Result(long number, APIResourceList resources) {}
 
   /** @param own what this server has beside its registry, unless another one is registered for it */
   public Availability(Aggregator aggregator, List<AggregatedVersion> own, Lookup lookup, InstantSource clock) {
@@ -94,12 +95,10 @@ public final class Availability implements AutoCloseable {
   }
 
   /** Must be called when an APIService's status has changed: another API server may have reached its server first. */
-  public void reported(ObjectNode service) {
-    var spec = service.path("spec");
-    var version = new GroupVersion(spec.path("group").asText(), spec.path("version").asText());
-    boolean available = service.path("status").path("conditions").valueStream().anyMatch(
-        each -> each.path("type").asText().equals("Available") && each.path("status").asText().equals("True"));
-    if (available && aggregator.has(version) && !isAvailable(version)) {
+  public void reported(APIService service) {
+    var spec = service.spec();
+    var version = new GroupVersion(spec.group(), spec.version());
+    if (service.status().isTrue("Available") && aggregator.has(version) && !isAvailable(version)) {
       changes.release();
     }
   }
@@ -114,14 +113,14 @@ public final class Availability implements AutoCloseable {
     }
   }
 
-  private JsonNode lastResources(GroupVersion version) {
+  private APIResourceList lastResources(GroupVersion version) {
     var result = results.get(version);
-    return result == null ? MissingNode.getInstance() : result.resources();
+    return result == null ? APIResourceList.ABSENT : result.resources();
   }
 
   /** Whether the server of this version answered its last check. */
   boolean isAvailable(GroupVersion version) {
-    return lastResources(version).path("resources").isArray();
+    return lastResources(version).resources().json().isArray();
   }
 
   /**
@@ -132,7 +131,7 @@ public final class Availability implements AutoCloseable {
   boolean checkNow(Registration registration) {
     long number = checks.incrementAndGet();
     try {
-      record(registration, number, JSON.readTree(read(registration, "/apis/" + registration.version())));
+      record(registration, number, discover(registration));
     } catch (IOException | CallFailed _) {
       return false;
     }
@@ -140,7 +139,7 @@ public final class Availability implements AutoCloseable {
   }
 
   /** Returns false, and changes nothing, if a check that began later has ended first. */
-  private boolean record(Registration registration, long number, JsonNode resources) {
+  private boolean record(Registration registration, long number, APIResourceList resources) {
     var latest = results.merge(registration.version(), new Result(number, resources),
         (known, found) -> known.number() > found.number() ? known : found);
     publish();
@@ -196,7 +195,7 @@ public final class Availability implements AutoCloseable {
   /** Discovery is updated before the condition, for which clients wait before they read discovery. */
   private boolean check(Registration registration) {
     long number = checks.incrementAndGet();
-    JsonNode resources = MissingNode.getInstance();
+    var resources = APIResourceList.ABSENT;
     var condition = new Condition(true, "Passed", "all checks passed");
     try {
       resources = resources(registration);
@@ -218,15 +217,15 @@ public final class Availability implements AutoCloseable {
     return available;
   }
 
-  private JsonNode resources(Registration registration) throws Unavailable {
-    var service = registration.spec().path("service");
-    var namespace = service.path("namespace").asText();
-    var name = service.path("name").asText();
-    if (lookup.find("", "services", namespace, name).isEmpty()) {
+  private APIResourceList resources(Registration registration) throws Unavailable {
+    var service = Registration.service(registration.spec());
+    var namespace = service.namespace();
+    var name = service.name();
+    if (lookup.find(Service.TYPE, namespace, name).isEmpty()) {
       throw new Unavailable("ServiceNotFound", "service/%s in \"%s\" is not present".formatted(name, namespace));
     }
     try {
-      return JSON.readTree(read(registration, "/apis/" + registration.version()));
+      return discover(registration);
     } catch (IOException | Refusal silent) {
       throw new Unavailable("FailedDiscoveryCheck", "failing or missing response from %s/apis/%s: %s".formatted(
           ServiceAddress.shown(service).replaceFirst("/$", ""), registration.version(), silent.getMessage()));
@@ -234,6 +233,10 @@ public final class Availability implements AutoCloseable {
       throw new Unavailable("MissingEndpoints",
           "endpoints for service/%s in \"%s\" have no addresses".formatted(name, namespace));
     }
+  }
+
+  private APIResourceList discover(Registration registration) throws CallFailed, IOException {
+    return APIResourceList.of(JSON.readTree(read(registration, "/apis/" + registration.version())));
   }
 
   /** One endpoint that answers is enough. */
@@ -264,7 +267,7 @@ public final class Availability implements AutoCloseable {
   private void say(String name, Condition condition) {
     try {
       lookup.change(GROUP, PLURAL, "", name, service -> {
-        condition.write(service, Times.seconds(clock.instant()));
+        condition.write(APIService.of(service), clock.instant());
         return service;
       });
     } catch (RuntimeException lost) {
@@ -274,15 +277,17 @@ public final class Availability implements AutoCloseable {
 
   /** The Available condition; its transition time changes only with its status. */
   private record Condition(boolean available, String reason, String message) {
-    void write(ObjectNode service, String now) {
-      var conditions = service.withObjectProperty("status").withArrayProperty("conditions");
-      var there = conditions.valueStream().filter(each -> each.path("type").asText().equals("Available")).findFirst();
-      var condition = there.isPresent() && there.get() instanceof ObjectNode old ? old : conditions.addObject();
-      var status = available ? "True" : "False";
-      if (!condition.path("status").asText().equals(status)) {
-        condition.put("lastTransitionTime", now);
+    void write(APIService service, Instant now) {
+      var conditions = service.editStatus().editConditions();
+      var condition = conditions.find("Available").orElseGet(APIServiceCondition::empty);
+      if (condition.isEmpty()) {
+        conditions.add(condition);
       }
-      condition.put("type", "Available").put("status", status).put("reason", reason).put("message", message);
+      var status = available ? "True" : "False";
+      if (!condition.status().equals(status)) {
+        condition.setLastTransitionTime(now);
+      }
+      condition.setType("Available").setStatus(status).setReason(reason).setMessage(message);
     }
   }
 

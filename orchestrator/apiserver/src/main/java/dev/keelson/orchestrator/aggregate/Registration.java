@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.aggregate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.discovery.AggregatedVersion;
 import dev.keelson.orchestrator.discovery.Priority;
@@ -9,6 +8,9 @@ import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.relay.Destination;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.resource.GroupVersion;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ServiceReference;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceSpec;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
 import java.net.URI;
@@ -18,18 +20,22 @@ import java.util.random.RandomGenerator;
 /**
  * An API group and version that another server serves.
  *
- * @param spec of its APIService
  * @param relay trusts that server, and is trusted by it
  * @param random chooses among its endpoints
  */
-record Registration(String name, JsonNode spec, Relay relay, RandomGenerator random) {
+record Registration(String name, APIServiceSpec spec, Relay relay, RandomGenerator random) {
+  /** The reference of a webhook has the same fields, and a path. */
+  static ServiceReference service(APIServiceSpec spec) {
+    return ServiceReference.of(spec.service().json());
+  }
+
   GroupVersion version() {
-    return new GroupVersion(spec.path("group").asText(), spec.path("version").asText());
+    return new GroupVersion(spec.group(), spec.version());
   }
 
   /** @param resources what its server says; missing while it says nothing */
-  AggregatedVersion serving(JsonNode resources) {
-    return new AggregatedVersion(version(), Priority.of(spec), resources);
+  AggregatedVersion serving(APIResourceList resources) {
+    return new AggregatedVersion(version(), Priority.of(spec), resources.json());
   }
 
   /**
@@ -39,7 +45,7 @@ record Registration(String name, JsonNode spec, Relay relay, RandomGenerator ran
    * @throws CallFailed when it has no endpoints; the message says what is missing
    */
   List<Destination> destinations(Lookup lookup, String target) throws CallFailed {
-    return ServiceAddress.all(spec.path("service"), lookup, random).stream().map(URI::create)
+    return ServiceAddress.all(service(spec), lookup, random).stream().map(URI::create)
         .map(address -> new Backend(Role.POD, true, address.getHost().replaceAll("[\\[\\]]", ""), address.getPort()))
         .map(backend -> new Destination(backend, target)).toList();
   }

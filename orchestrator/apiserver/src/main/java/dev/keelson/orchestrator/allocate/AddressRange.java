@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.allocate;
 
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
 import dev.keelson.orchestrator.value.IpNetwork;
 import java.math.BigInteger;
 
@@ -23,8 +24,8 @@ record AddressRange(IpNetwork network) {
   }
 
   /** As Services and nodes call it. */
-  String family() {
-    return network.base().isSix() ? "IPv6" : "IPv4";
+  IPFamily family() {
+    return network.base().isSix() ? IPFamily.IPV6 : IPFamily.IPV4;
   }
 
   /** How many of its addresses the allocator chooses from. Those beyond are only given out on request. */

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -11,46 +13,49 @@ import java.util.stream.Collectors;
  * not use. Runs before validation, which would otherwise report missing values as forbidden changes.
  */
 public final class CarryOver {
-  private static final List<String> OF_ADDRESSES = List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy");
+  private static final List<String> OF_ADDRESSES = List.of(ServiceSpec.CLUSTER_IP_FIELD,
+      ServiceSpec.CLUSTER_IPS_FIELD, ServiceSpec.IP_FAMILIES_FIELD, ServiceSpec.IP_FAMILY_POLICY_FIELD,
+      ServiceSpec.INTERNAL_TRAFFIC_POLICY_FIELD);
 
   private CarryOver() {}
 
   /** Makes clusterIP and clusterIPs of a new Service say the same. */
-  public static void normalize(ObjectNode service) {
-    var spec = ServiceSpec.of(service);
-    if (spec.clusterIps().isEmpty() && !spec.clusterIp().isEmpty()) {
-      spec.clusterIps(List.of(spec.clusterIp()));
+  public static void normalize(Service service) {
+    var spec = service.editSpec();
+    if (spec.clusterIPs().isEmpty() && !spec.clusterIP().isEmpty()) {
+      spec.setClusterIPs(List.of(spec.clusterIP()));
     }
   }
 
   /** Completes an update by what is stored. */
-  public static void complete(ObjectNode service, ObjectNode stored) {
-    var spec = ServiceSpec.of(service);
-    var old = ServiceSpec.of(stored);
+  public static void complete(Service service, Service stored) {
+    var spec = service.editSpec();
+    var old = stored.spec();
     keepAddress(spec, old);
     keepNodePorts(spec, old);
-    if (spec.wantsHealthPort() && old.wantsHealthPort() && spec.healthPort() == 0 && old.healthPort() != 0) {
-      spec.healthPort(old.healthPort());
+    if (Services.wantsHealthPort(spec) && Services.wantsHealthPort(old)
+        && spec.healthCheckNodePort() == 0 && old.healthCheckNodePort() != 0) {
+      spec.setHealthCheckNodePort(old.healthCheckNodePort());
     }
     normalize(spec, old);
     drop(spec, old);
   }
 
   private static void keepAddress(ServiceSpec spec, ServiceSpec old) {
-    if (!spec.wantsAddress() || !old.wantsAddress()) {
+    if (!Services.wantsAddress(spec) || !Services.wantsAddress(old)) {
       return;
     }
-    if (spec.clusterIp().isEmpty() && !old.clusterIp().isEmpty()) {
-      spec.clusterIp(old.clusterIp());
+    if (spec.clusterIP().isEmpty() && !old.clusterIP().isEmpty()) {
+      spec.setClusterIP(old.clusterIP());
     }
-    if (spec.clusterIps().isEmpty() && spec.clusterIp().equals(old.clusterIp())) {
-      spec.clusterIps(old.clusterIps());
+    if (spec.clusterIPs().isEmpty() && spec.clusterIP().equals(old.clusterIP())) {
+      spec.setClusterIPs(old.clusterIPs());
     }
   }
 
   /** Ports are matched by name. A node port that the update gives to another port is not kept. */
   private static void keepNodePorts(ServiceSpec spec, ServiceSpec old) {
-    if (!spec.findsNodePorts() || !old.findsNodePorts()) {
+    if (!Services.findsNodePorts(spec) || !Services.findsNodePorts(old)) {
       return;
     }
     var given = nodePorts(spec);
@@ -59,59 +64,62 @@ public final class CarryOver {
     for (var port : spec.ports()) {
       int before = byName.getOrDefault(port.name(), 0);
       if (port.nodePort() == 0 && before != 0 && !given.contains(before)) {
-        port.nodePort(before);
+        port.setNodePort(before);
       }
     }
   }
 
   /** Without the port for health checks. */
   private static Set<Integer> nodePorts(ServiceSpec spec) {
-    return spec.ports().stream().map(port -> port.nodePort()).filter(port -> port != 0).collect(Collectors.toSet());
+    return spec.ports().stream().map(ServicePort::nodePort).filter(port -> port != 0).collect(Collectors.toSet());
   }
 
   /** The older field, clusterIP, is what older clients change. */
   private static void normalize(ServiceSpec spec, ServiceSpec old) {
-    boolean sameAddress = spec.clusterIp().equals(old.clusterIp());
-    boolean sameAddresses = spec.clusterIps().equals(old.clusterIps());
-    if (!sameAddress && sameAddresses) {
-      spec.clusterIps(spec.clusterIp().isEmpty() ? List.of() : List.of(spec.clusterIp()));
-    } else if (sameAddress && spec.clusterIps().isEmpty() && !old.clusterIps().isEmpty()) {
-      spec.drop("clusterIP");
-    } else if (spec.clusterIps().isEmpty() && !spec.clusterIp().isEmpty()) {
-      spec.clusterIps(List.of(spec.clusterIp()));
+    boolean sameAddress = spec.clusterIP().equals(old.clusterIP());
+    boolean sameAddresses = spec.clusterIPs().equals(old.clusterIPs());
+    if (!sameAddress && sameAddresses && spec.clusterIP().isEmpty()) {
+      spec.removeClusterIPs();
+    } else if (!sameAddress && sameAddresses) {
+      spec.setClusterIPs(List.of(spec.clusterIP()));
+    } else if (sameAddress && spec.clusterIPs().isEmpty() && !old.clusterIPs().isEmpty()) {
+      spec.removeClusterIP();
+    } else if (spec.clusterIPs().isEmpty() && !spec.clusterIP().isEmpty()) {
+      spec.setClusterIPs(List.of(spec.clusterIP()));
     }
   }
 
   private static void drop(ServiceSpec spec, ServiceSpec old) {
-    if (old.wantsAddress() && !spec.wantsAddress()) {
+    if (Services.wantsAddress(old) && !Services.wantsAddress(spec)) {
       OF_ADDRESSES.forEach(field -> dropUnchanged(spec, old, field));
     }
-    if (old.wantsNodePorts() && !spec.wantsNodePorts() && nodePorts(old).containsAll(nodePorts(spec))) {
-      spec.ports().forEach(ServicePort::dropNodePort);
+    if (Services.wantsNodePorts(old) && !Services.wantsNodePorts(spec) && nodePorts(old).containsAll(nodePorts(spec))) {
+      spec.ports().forEach(ServicePort::removeNodePort);
     }
     if (isExternal(old) && !isExternal(spec)) {
-      dropUnchanged(spec, old, "externalTrafficPolicy");
+      dropUnchanged(spec, old, ServiceSpec.EXTERNAL_TRAFFIC_POLICY_FIELD);
     }
-    if (old.wantsHealthPort() && !spec.wantsHealthPort()) {
-      dropUnchanged(spec, old, "healthCheckNodePort");
+    if (Services.wantsHealthPort(old) && !Services.wantsHealthPort(spec)) {
+      dropUnchanged(spec, old, ServiceSpec.HEALTH_CHECK_NODE_PORT_FIELD);
     }
-    if (old.isBalanced() && !spec.isBalanced()) {
-      dropUnchanged(spec, old, "allocateLoadBalancerNodePorts");
-      dropUnchanged(spec, old, "loadBalancerClass");
-    }
-    if (!old.isExternalName() && spec.isExternalName()) {
-      dropUnchanged(spec, old, "internalTrafficPolicy");
+    if (Services.isBalanced(old) && !Services.isBalanced(spec)) {
+      dropUnchanged(spec, old, ServiceSpec.ALLOCATE_LOAD_BALANCER_NODE_PORTS_FIELD);
+      dropUnchanged(spec, old, ServiceSpec.LOAD_BALANCER_CLASS_FIELD);
     }
   }
 
   private static boolean isExternal(ServiceSpec spec) {
-    return spec.wantsNodePorts() || (spec.type().equals("ClusterIP") && !spec.value("externalIPs").isEmpty());
+    return switch (spec.type()) {
+      case NODE_PORT, LOAD_BALANCER -> true;
+      case CLUSTER_IP, UNSET -> !spec.externalIPs().isEmpty();
+      case EXTERNAL_NAME, UNRECOGNIZED -> false;
+    };
   }
 
   /** What the client has changed stays, for validation to refuse. */
   private static void dropUnchanged(ServiceSpec spec, ServiceSpec old, String field) {
-    if (spec.value(field).equals(old.value(field))) {
-      spec.drop(field);
+    if (spec.json().path(field).equals(old.json().path(field))) {
+      spec.tree().remove(field);
     }
   }
 }

@@ -1,13 +1,10 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.ServiceCidrs;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 import dev.keelson.orchestrator.value.IpSyntax;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +27,7 @@ final class ClusterAddresses {
   private final RandomGenerator random;
   private final InstantSource clock;
   /** By family. It is tried first, so that a full range does not slow down every request. */
-  private final Map<String, AddressRange> lastUsed = new ConcurrentHashMap<>();
+  private final Map<IPFamily, AddressRange> lastUsed = new ConcurrentHashMap<>();
 
   ClusterAddresses(Ledger ledger, ServiceRanges ranges, RandomGenerator random, InstantSource clock) {
     this.ledger = ledger;
@@ -45,7 +42,7 @@ final class ClusterAddresses {
   }
 
   /** Takes this address. */
-  void take(String family, String address, ServiceName service, Mode mode) throws TakenException {
+  void take(IPFamily family, String address, ServiceName service, Mode mode) throws TakenException {
     if (!ranges.isFirst(address) && !isInRange(family, address, false) && !isInRange(family, address, true)) {
       throw new TakenException(ranges.hasServiceCidrs() && mode != Mode.DRY_RUN
           ? "the provided network does not match the current range"
@@ -59,11 +56,11 @@ final class ClusterAddresses {
   }
 
   /** The cache may lack a ServiceCIDR from the same manifest as the Service, so a refusal needs a fresh list. */
-  private boolean isInRange(String family, String address, boolean fresh) {
+  private boolean isInRange(IPFamily family, String address, boolean fresh) {
     return ranges.ready(family, fresh).stream().anyMatch(range -> range.network().hasHost(address));
   }
 
-  private List<AddressRange> ready(String family, boolean fresh) throws TakenException {
+  private List<AddressRange> ready(IPFamily family, boolean fresh) throws TakenException {
     var ready = ranges.ready(family, fresh);
     if (ready.isEmpty()) {
       throw new TakenException("no ServiceCIDR with an " + family + " range is ready; create one");
@@ -72,7 +69,7 @@ final class ClusterAddresses {
   }
 
   /** Allocates any free address; a dry run gets an invalid one, as from kube-apiserver. */
-  String takeAny(String family, ServiceName service, Mode mode) throws TakenException {
+  String takeAny(IPFamily family, ServiceName service, Mode mode) throws TakenException {
     if (mode != Mode.TAKE) {
       return ready(family, true).getFirst().network().base().toString();
     }
@@ -81,7 +78,7 @@ final class ClusterAddresses {
       return guessed.get();
     }
     var ready = ready(family, true);
-    var taken = records().stream().map(Metadata::name).collect(Collectors.toSet());
+    var taken = records().stream().map(IPAddress::name).collect(Collectors.toSet());
     for (boolean upperBand : List.of(true, false)) {
       for (var range : ready) {
         var found = search(range, upperBand, taken, service);
@@ -93,7 +90,7 @@ final class ClusterAddresses {
     throw new TakenException("range is full");
   }
 
-  private Optional<String> guess(String family, ServiceName service) {
+  private Optional<String> guess(IPFamily family, ServiceName service) {
     var last = lastUsed.get(family);
     var order = Comparator.comparing((AddressRange range) -> !range.equals(last));
     for (var range : ranges.ready(family, false).stream().sorted(order).toList()) {
@@ -110,27 +107,23 @@ final class ClusterAddresses {
 
   /** Gives the address back, if it is this service that has it. */
   void release(String address, ServiceName service) {
-    ledger.read(KEYS + name(address))
+    ledger.read(KEYS + name(address)).map(IPAddress::of)
         .filter(taken -> ServiceName.parent(taken).equals(service))
-        .ifPresent(taken -> ledger.delete(KEYS + name(address), version(taken)));
+        .ifPresent(taken -> ledger.delete(KEYS + name(address), taken.metadata().resourceVersion()));
   }
 
-  List<ObjectNode> records() {
-    return ledger.list(KEYS);
+  List<IPAddress> records() {
+    return IPAddress.TYPE.views(ledger.list(KEYS));
   }
 
   /** Whether it was dropped: not when it is no longer as it was read. */
-  boolean drop(ObjectNode record) {
-    return ledger.delete(KEYS + record.path("metadata").path("name").asText(""), version(record));
-  }
-
-  static String version(ObjectNode object) {
-    return object.path("metadata").path("resourceVersion").asText("");
+  boolean drop(IPAddress record) {
+    return ledger.delete(KEYS + record.name(), record.metadata().resourceVersion());
   }
 
   /** Returns false if another service has the address. */
   boolean create(String address, ServiceName service) {
-    return ledger.create(KEYS + name(address), record(name(address), service));
+    return ledger.create(KEYS + name(address), record(name(address), service).tree());
   }
 
   private Optional<String> search(AddressRange range, boolean upperBand, Set<String> taken, ServiceName service) {
@@ -146,17 +139,13 @@ final class ClusterAddresses {
     return Optional.empty();
   }
 
-  private ObjectNode record(String address, ServiceName service) {
-    var record = JsonNodeFactory.instance.objectNode();
-    record.put("kind", "IPAddress").put("apiVersion", "networking.k8s.io/v1");
-    var metadata = record.putObject("metadata");
-    metadata.put("name", address).put("uid", uid());
-    metadata.put("creationTimestamp", now().toString());
-    metadata.putObject("labels")
-        .put("ipaddress.kubernetes.io/ip-family", IpSyntax.isV6(address) ? "IPv6" : "IPv4")
-        .put(ServiceCidrs.MANAGED_BY, ServiceCidrs.ALLOCATOR);
-    record.putObject("spec").putObject("parentRef")
-        .put("resource", "services").put("namespace", service.namespace()).put("name", service.name());
+  private IPAddress record(String address, ServiceName service) {
+    var record = IPAddress.empty().setKind(IPAddress.TYPE.kind()).setApiVersion(IPAddress.TYPE.apiVersion());
+    var labels = record.editMetadata().setName(address).setUid(uid()).setCreationTimestamp(clock.instant())
+        .editLabels();
+    labels.put("ipaddress.kubernetes.io/ip-family", IpSyntax.isV6(address) ? "IPv6" : "IPv4");
+    labels.put(ServiceCidrs.MANAGED_BY, ServiceCidrs.ALLOCATOR);
+    record.editSpec().editParentRef().setResource("services").setNamespace(service.namespace()).setName(service.name());
     return record;
   }
 
@@ -165,9 +154,5 @@ final class ClusterAddresses {
     long high = (random.nextLong() & ~0xF000L) | 0x4000L;
     long low = (random.nextLong() >>> 2) | Long.MIN_VALUE;
     return new UUID(high, low).toString();
-  }
-
-  private Instant now() {
-    return clock.instant().truncatedTo(ChronoUnit.SECONDS);
   }
 }

@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.core.v1.IPFamilyPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +14,8 @@ import java.util.Optional;
  *
  * @param configured of which the cluster has addresses; who does not choose gets the first
  */
-record IpFamilies(List<String> configured) {
-  private static final String IPV4 = "IPv4";
-  private static final String IPV6 = "IPv6";
-  private static final String SINGLE = "SingleStack";
-  private static final String PREFER_DUAL = "PreferDualStack";
-  private static final String REQUIRE_DUAL = "RequireDualStack";
+record IpFamilies(List<IPFamily> configured) {
   private static final String POLICY = "spec.ipFamilyPolicy";
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   IpFamilies {
     configured = List.copyOf(configured);
@@ -29,13 +23,13 @@ record IpFamilies(List<String> configured) {
 
   /** Fills in what is missing; returns what cannot be had. */
   List<FieldError> settle(ServiceSpec spec, Optional<ServiceSpec> old) {
-    if (spec.isExternalName() || old.filter(before -> staysPreferred(spec, before)).isPresent()) {
+    if (!Services.wantsAddress(spec) || old.filter(before -> staysPreferred(spec, before)).isPresent()) {
       return List.of();
     }
-    if (spec.familyPolicy().isEmpty()) {
-      spec.familyPolicy(policy(spec, old));
+    if (spec.ipFamilyPolicy() == IPFamilyPolicy.UNSET) {
+      spec.setIpFamilyPolicy(policy(spec, old));
     }
-    boolean single = spec.familyPolicy().equals(SINGLE);
+    boolean single = spec.ipFamilyPolicy() == IPFamilyPolicy.SINGLE_STACK;
     var errors = new ArrayList<>(old.map(before -> reduce(spec, before, single)).orElse(List.of()));
     errors.addAll(contradictions(spec, single));
     infer(spec, errors);
@@ -52,34 +46,35 @@ record IpFamilies(List<String> configured) {
 
   /** A cluster that gets or loses a second family changes no service by that. */
   private static boolean staysPreferred(ServiceSpec spec, ServiceSpec old) {
-    return spec.familyPolicy().equals(PREFER_DUAL) && old.familyPolicy().equals(PREFER_DUAL)
-        && spec.clusterIps().equals(old.clusterIps()) && spec.families().equals(old.families());
+    return spec.ipFamilyPolicy() == IPFamilyPolicy.PREFER_DUAL_STACK
+        && old.ipFamilyPolicy() == IPFamilyPolicy.PREFER_DUAL_STACK
+        && spec.clusterIPs().equals(old.clusterIPs()) && spec.ipFamilies().equals(old.ipFamilies());
   }
 
   private static boolean isUnselected(ServiceSpec spec) {
-    return spec.isHeadless() && !spec.hasSelector();
+    return Services.isHeadless(spec) && spec.selector().isEmpty();
   }
 
-  private static String policy(ServiceSpec spec, Optional<ServiceSpec> old) {
-    return old.map(ServiceSpec::familyPolicy).filter(policy -> !policy.isEmpty())
-        .orElse(isUnselected(spec) ? REQUIRE_DUAL : SINGLE);
+  private static IPFamilyPolicy policy(ServiceSpec spec, Optional<ServiceSpec> old) {
+    return old.map(ServiceSpec::ipFamilyPolicy).filter(policy -> policy != IPFamilyPolicy.UNSET)
+        .orElse(isUnselected(spec) ? IPFamilyPolicy.REQUIRE_DUAL_STACK : IPFamilyPolicy.SINGLE_STACK);
   }
 
   /** Who asks for one family alone gives the second back; nobody else may. */
   private static List<FieldError> reduce(ServiceSpec spec, ServiceSpec old, boolean single) {
     var errors = new ArrayList<FieldError>();
-    if (single && spec.clusterIps().size() > 1 && spec.clusterIps().equals(old.clusterIps())) {
-      spec.clusterIps(List.of(spec.clusterIps().getFirst()));
+    if (single && spec.clusterIPs().size() > 1 && spec.clusterIPs().equals(old.clusterIPs())) {
+      spec.setClusterIPs(List.of(spec.clusterIPs().getFirst()));
     }
-    if (single && spec.families().size() > 1 && spec.families().equals(old.families())) {
-      spec.families(List.of(spec.families().getFirst()));
+    if (single && spec.ipFamilies().size() > 1 && spec.ipFamilies().equals(old.ipFamilies())) {
+      spec.setIpFamilies(List.of(spec.ipFamilies().getFirst()));
     }
-    if (!single && !spec.clusterIps().isEmpty() && spec.clusterIps().size() < old.clusterIps().size()) {
-      errors.add(FieldError.invalid(POLICY, spec.familyPolicy(),
+    if (!single && !spec.clusterIPs().isEmpty() && spec.clusterIPs().size() < old.clusterIPs().size()) {
+      errors.add(FieldError.invalid(POLICY, spec.ipFamilyPolicyText(),
           "must be 'SingleStack' to release the secondary cluster IP"));
     }
-    if (!single && !spec.families().isEmpty() && spec.families().size() < old.families().size()) {
-      errors.add(FieldError.invalid(POLICY, spec.familyPolicy(),
+    if (!single && !spec.ipFamilies().isEmpty() && spec.ipFamilies().size() < old.ipFamilies().size()) {
+      errors.add(FieldError.invalid(POLICY, spec.ipFamilyPolicyText(),
           "must be 'SingleStack' to release the secondary IP family"));
     }
     return errors;
@@ -87,12 +82,12 @@ record IpFamilies(List<String> configured) {
 
   private static List<FieldError> contradictions(ServiceSpec spec, boolean single) {
     var errors = new ArrayList<FieldError>();
-    if (single && spec.clusterIps().size() > 1) {
-      errors.add(FieldError.invalid(POLICY, spec.familyPolicy(), "must be 'RequireDualStack' or 'PreferDualStack'"
+    if (single && spec.clusterIPs().size() > 1) {
+      errors.add(FieldError.invalid(POLICY, spec.ipFamilyPolicyText(), "must be 'RequireDualStack' or 'PreferDualStack'"
           + " when multiple cluster IPs are specified"));
     }
-    if (single && spec.families().size() > 1) {
-      errors.add(FieldError.invalid(POLICY, spec.familyPolicy(), "must be 'RequireDualStack' or 'PreferDualStack'"
+    if (single && spec.ipFamilies().size() > 1) {
+      errors.add(FieldError.invalid(POLICY, spec.ipFamilyPolicyText(), "must be 'RequireDualStack' or 'PreferDualStack'"
           + " when multiple IP families are specified"));
     }
     return errors;
@@ -100,41 +95,41 @@ record IpFamilies(List<String> configured) {
 
   /** What the addresses say of families that are not named. */
   private void infer(ServiceSpec spec, List<FieldError> errors) {
-    var addresses = spec.clusterIps();
-    var families = new ArrayList<>(spec.families());
-    for (int i = families.size(); i < addresses.size() && !addresses.get(i).equals(ServiceSpec.NONE); i++) {
-      var family = IpSyntax.isV6(addresses.get(i)) ? IPV6 : IPV4;
+    var addresses = spec.clusterIPs();
+    var families = new ArrayList<>(spec.ipFamilies());
+    for (int i = families.size(); i < addresses.size() && !addresses.get(i).equals(Services.NONE); i++) {
+      var family = IpSyntax.isV6(addresses.get(i)) ? IPFamily.IPV6 : IPFamily.IPV4;
       if (configured.contains(family)) {
         families.add(family);
+        spec.setIpFamilies(families);
       } else {
-        errors.add(FieldError.invalid("spec.clusterIPs[" + i + "]", array(addresses),
+        errors.add(FieldError.invalid("spec.clusterIPs[" + i + "]", addresses.json(),
             family + " is not configured on this cluster"));
       }
     }
-    spec.families(families);
   }
 
   private void add(ServiceSpec spec, boolean second) {
-    var families = new ArrayList<>(spec.families());
+    var families = new ArrayList<>(spec.ipFamilies());
     if (families.isEmpty()) {
       families.add(configured.getFirst());
     }
     if (families.size() == 1 && second) {
-      families.add(families.getFirst().equals(IPV4) ? IPV6 : IPV4);
+      families.add(families.getFirst() == IPFamily.IPV4 ? IPFamily.IPV6 : IPFamily.IPV4);
     }
-    spec.families(families);
+    spec.setIpFamilies(families);
   }
 
   private List<FieldError> settleFamilies(ServiceSpec spec, boolean single) {
     var errors = new ArrayList<FieldError>();
-    if (spec.familyPolicy().equals(REQUIRE_DUAL) && configured.size() < 2) {
-      errors.add(FieldError.invalid(POLICY, spec.familyPolicy(),
+    if (spec.ipFamilyPolicy() == IPFamilyPolicy.REQUIRE_DUAL_STACK && configured.size() < 2) {
+      errors.add(FieldError.invalid(POLICY, spec.ipFamilyPolicyText(),
           "this cluster is not configured for dual-stack services"));
     }
-    var families = spec.families();
+    var families = spec.ipFamilies();
     for (int i = 0; i < families.size(); i++) {
       if (!configured.contains(families.get(i))) {
-        errors.add(FieldError.invalid("spec.ipFamilies[" + i + "]", families.get(i),
+        errors.add(FieldError.invalid("spec.ipFamilies[" + i + "]", families.texts().get(i),
             "not configured on this cluster"));
       }
     }
@@ -142,9 +137,5 @@ record IpFamilies(List<String> configured) {
       add(spec, !single && configured.size() > 1);
     }
     return errors;
-  }
-
-  static JsonNode array(List<String> texts) {
-    return JSON.valueToTree(texts);
   }
 }

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.allocate;
 
 import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.RangeAllocation;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -96,8 +96,8 @@ final class NodePorts {
   void begin(Supplier<? extends Collection<Integer>> needed) {
     var stored = read();
     if (!isOfRange(stored)) {
-      stored.put("range", range.toString()).put("data", with(PortBitmap.empty(range), needed.get()).text());
-      ledger.replace(KEY, stored);
+      stored.setRange(range.toString()).setDataText(with(PortBitmap.empty(range), needed.get()).text());
+      ledger.replace(KEY, stored.tree());
     }
   }
 
@@ -168,29 +168,28 @@ final class NodePorts {
     if (after.equals(before)) {
       return true;
     }
-    stored.put("range", range.toString()).put("data", after.text());
-    return ClusterAddresses.version(stored).isEmpty() ? ledger.create(KEY, stored) : ledger.replace(KEY, stored);
+    stored.setRange(range.toString()).setDataText(after.text());
+    return stored.metadata().resourceVersion().isEmpty()
+        ? ledger.create(KEY, stored.tree()) : ledger.replace(KEY, stored.tree());
   }
 
-  private ObjectNode read() {
-    return ledger.read(KEY).orElseGet(this::blank);
+  private RangeAllocation read() {
+    return ledger.read(KEY).map(RangeAllocation::of).orElseGet(this::blank);
   }
 
-  private ObjectNode blank() {
-    var record = JsonNodeFactory.instance.objectNode();
-    record.put("kind", "RangeAllocation").put("apiVersion", "v1").putObject("metadata");
-    record.put("range", range.toString()).put("data", "");
-    return record;
+  private RangeAllocation blank() {
+    return RangeAllocation.empty().setKind("RangeAllocation").setApiVersion("v1").setMetadata(ObjectMeta.empty())
+        .setRange(range.toString()).setDataText("");
   }
 
-  private PortBitmap bitmap(ObjectNode record) {
+  private PortBitmap bitmap(RangeAllocation record) {
     if (!isOfRange(record)) {
       throw Refusals.internal("the provided range does not match the current range");
     }
-    return PortBitmap.of(range, record.path("data").asText(""));
+    return PortBitmap.of(range, record.dataText());
   }
 
-  private boolean isOfRange(ObjectNode record) {
-    return record.path("range").asText("").equals(range.toString());
+  private boolean isOfRange(RangeAllocation record) {
+    return record.range().equals(range.toString());
   }
 }

@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.allocate;
 
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Computes which node ports a Service needs in addition to the ones it has. Changes nothing.
@@ -21,10 +24,10 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
   /** A new Service. Only ports of the same number, such as 53 of TCP and of UDP, share a node port. */
   static PortPlan create(ServiceSpec spec) {
     var requested = new ArrayList<RequestedPort>();
-    if (spec.wantsNodePorts()) {
-      requested.addAll(byNumber(spec.ports().stream().filter(port -> isRequested(port, spec, Set.of())).toList()));
+    if (Services.wantsNodePorts(spec)) {
+      requested.addAll(byNumber(spec));
     }
-    if (spec.wantsHealthPort()) {
+    if (Services.wantsHealthPort(spec)) {
       requested.add(health(spec));
     }
     return new PortPlan(requested, Set.of());
@@ -32,50 +35,62 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
 
   static PortPlan update(ServiceSpec spec, ServiceSpec old) {
     var requested = new ArrayList<RequestedPort>();
-    var had = old.nodePorts();
-    if (spec.wantsNodePorts()) {
-      spec.ports().stream().filter(port -> isRequested(port, spec, had)).map(PortPlan::desired).forEach(requested::add);
+    var had = Services.nodePorts(old);
+    if (Services.wantsNodePorts(spec)) {
+      requesting(spec, had).forEach(index -> requested.add(desired(spec, index)));
     }
-    if (spec.wantsHealthPort() && old.healthPort() == 0 && !had.contains(spec.healthPort())) {
+    if (Services.wantsHealthPort(spec) && old.healthCheckNodePort() == 0 && !had.contains(spec.healthCheckNodePort())) {
       requested.add(health(spec));
     }
     var freed = new TreeSet<>(had);
-    freed.removeAll(spec.nodePorts());
+    freed.removeAll(Services.nodePorts(spec));
     return new PortPlan(distinct(requested), freed);
   }
 
   /** The first port of each number requests the first node port that any port of that number names. */
-  private static List<RequestedPort> byNumber(List<ServicePort> ports) {
+  private static List<RequestedPort> byNumber(ServiceSpec spec) {
     var named = new HashMap<Integer, Integer>();
-    ports.stream().filter(port -> port.nodePort() != 0)
+    spec.ports().stream().filter(port -> port.nodePort() != 0)
         .forEach(port -> named.putIfAbsent(port.port(), port.nodePort()));
     var groups = new HashMap<Integer, List<ServicePort>>();
     var requested = new ArrayList<RequestedPort>();
-    for (var port : ports) {
+    for (int index : requesting(spec, Set.of())) {
+      var port = spec.ports().get(index);
       int shared = named.getOrDefault(port.port(), 0);
       var group = groups.computeIfAbsent(port.port(), _ -> new ArrayList<>());
       if (group.isEmpty()) {
-        requested.add(new RequestedPort(port.path(), shared, taken -> group.forEach(each -> each.nodePort(taken))));
+        requested.add(new RequestedPort(path(index), shared, taken -> group.forEach(each -> each.setNodePort(taken))));
       }
       if (port.nodePort() == 0 || port.nodePort() == shared) {
         group.add(port);
       } else {
-        requested.add(desired(port));
+        requested.add(desired(spec, index));
       }
     }
     return requested;
   }
 
-  private static boolean isRequested(ServicePort port, ServiceSpec spec, Set<Integer> had) {
-    return port.nodePort() == 0 ? spec.findsNodePorts() : !had.contains(port.nodePort());
+  /** The indexes of the ports that need a new node port. */
+  private static List<Integer> requesting(ServiceSpec spec, Set<Integer> had) {
+    var ports = spec.ports();
+    return IntStream.range(0, ports.size()).filter(index -> isRequested(ports.get(index), spec, had)).boxed().toList();
   }
 
-  private static RequestedPort desired(ServicePort port) {
-    return new RequestedPort(port.path(), port.nodePort(), port::nodePort);
+  private static boolean isRequested(ServicePort port, ServiceSpec spec, Set<Integer> had) {
+    return port.nodePort() == 0 ? Services.findsNodePorts(spec) : !had.contains(port.nodePort());
+  }
+
+  private static RequestedPort desired(ServiceSpec spec, int index) {
+    var port = spec.ports().get(index);
+    return new RequestedPort(path(index), port.nodePort(), port::setNodePort);
+  }
+
+  private static String path(int index) {
+    return "spec.ports[" + index + "].nodePort";
   }
 
   private static RequestedPort health(ServiceSpec spec) {
-    return new RequestedPort("", spec.healthPort(), spec::healthPort);
+    return new RequestedPort("", spec.healthCheckNodePort(), spec::setHealthCheckNodePort);
   }
 
   /** TCP and UDP may share a port that is asked for by number; it is taken once. */

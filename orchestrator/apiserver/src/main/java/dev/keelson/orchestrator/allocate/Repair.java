@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.ServiceCidrs;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ public final class Repair {
    *
    * @param services reads all Services, not older than the call
    */
-  public Repaired run(Supplier<List<ObjectNode>> services) {
+  public Repaired run(Supplier<List<Service>> services) {
     ports.begin(() -> nodePorts(services.get()));
     // The records come first: what is taken after this moment is not looked at.
     var records = addresses.records();
@@ -49,12 +50,12 @@ public final class Repair {
         addMissingAddresses(existing, records), dropLeakedAddresses(existing, records), repairPorts(existing, taken));
   }
 
-  private int addMissingAddresses(List<ObjectNode> services, List<ObjectNode> records) {
+  private int addMissingAddresses(List<Service> services, List<IPAddress> records) {
     var known = new HashSet<String>();
-    records.forEach(record -> known.add(addressOf(record)));
+    records.forEach(record -> known.add(record.name()));
     int added = 0;
     for (var service : services) {
-      for (var address : ServiceSpec.of(service).addresses()) {
+      for (var address : Services.addresses(service.spec())) {
         // Also outside of all ranges, because a ServiceCIDR may cover the address later.
         boolean missing = IpSyntax.parse(address).isPresent() && !known.contains(ClusterAddresses.name(address));
         added += missing && addresses.create(address, ServiceName.of(service)) ? 1 : 0;
@@ -63,17 +64,17 @@ public final class Repair {
     return added;
   }
 
-  private int dropLeakedAddresses(List<ObjectNode> services, List<ObjectNode> records) {
+  private int dropLeakedAddresses(List<Service> services, List<IPAddress> records) {
     var held = new HashSet<String>();
-    services.forEach(service -> ServiceSpec.of(service).addresses()
+    services.forEach(service -> Services.addresses(service.spec())
         .forEach(address -> held.add(ServiceName.of(service) + ClusterAddresses.name(address))));
     var found = new HashSet<String>();
     int dropped = 0;
     for (var record : records) {
-      if (!ServiceCidrs.isAllocated(record) || held.contains(ServiceName.parent(record) + addressOf(record))) {
+      if (!ServiceCidrs.isAllocated(record) || held.contains(ServiceName.parent(record) + record.name())) {
         continue;
       }
-      var version = ClusterAddresses.version(record);
+      var version = record.metadata().resourceVersion();
       found.add(version);
       dropped += lonely.contains(version) && addresses.drop(record) ? 1 : 0;
     }
@@ -81,7 +82,7 @@ public final class Repair {
     return dropped;
   }
 
-  private int repairPorts(List<ObjectNode> services, PortBitmap taken) {
+  private int repairPorts(List<Service> services, PortBitmap taken) {
     var needed = nodePorts(services);
     var missing = needed.stream().filter(port -> ports.range().contains(port) && !taken.has(port)).toList();
     var leaked = leaked(needed, taken);
@@ -89,9 +90,9 @@ public final class Repair {
     return missing.size() + leaked.size();
   }
 
-  private static Set<Integer> nodePorts(List<ObjectNode> services) {
+  private static Set<Integer> nodePorts(List<Service> services) {
     var needed = new HashSet<Integer>();
-    services.forEach(service -> needed.addAll(ServiceSpec.of(service).nodePorts()));
+    services.forEach(service -> needed.addAll(Services.nodePorts(service.spec())));
     return needed;
   }
 
@@ -100,10 +101,6 @@ public final class Repair {
     sightings.keySet().retainAll(suspects);
     suspects.forEach(port -> sightings.merge(port, 1, Integer::sum));
     return suspects.stream().filter(port -> sightings.getOrDefault(port, 0) >= Limits.LEAK_SIGHTINGS).toList();
-  }
-
-  private static String addressOf(ObjectNode record) {
-    return record.path("metadata").path("name").asText("");
   }
 
   /** How many addresses were taken for services that lacked theirs or given back, and how many ports either. */

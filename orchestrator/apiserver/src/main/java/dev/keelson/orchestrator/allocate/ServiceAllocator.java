@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.ServiceCidrs;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,30 +66,30 @@ public final class ServiceAllocator {
    * @param dryRun nothing is taken, and some values are stand-ins
    * @throws Refusal when something cannot be had
    */
-  public Allocation create(ObjectNode service, boolean dryRun) {
+  public Allocation create(Service service, boolean dryRun) {
     return create(service, dryRun ? dry : Mode.TAKE);
   }
 
-  private Allocation create(ObjectNode service, Mode mode) {
-    var spec = ServiceSpec.of(service);
+  private Allocation create(Service service, Mode mode) {
+    var spec = service.editSpec();
     settle(spec, Optional.empty(), service);
-    var taken = wantsAddress(spec) ? takeAddresses(service, spec, List.of(), mode) : List.<String>of();
+    var taken = needsAddress(spec) ? takeAddresses(service, spec, List.of(), mode) : List.<String>of();
     return takePorts(service, firstPlan.apply(spec), new Taking(taken, List.of(), mode));
   }
 
   /** Allocates for an update of a Service. */
-  public Allocation update(ObjectNode service, ObjectNode stored, boolean dryRun) {
+  public Allocation update(Service service, Service stored, boolean dryRun) {
     return update(service, stored, dryRun ? dry : Mode.TAKE);
   }
 
-  private Allocation update(ObjectNode service, ObjectNode stored, Mode mode) {
-    var spec = ServiceSpec.of(service);
-    var old = ServiceSpec.of(stored);
+  private Allocation update(Service service, Service stored, Mode mode) {
+    var spec = service.editSpec();
+    var old = stored.spec();
     settle(spec, Optional.of(old), service);
-    var held = wantsAddress(old) ? old.addresses() : List.<String>of();
-    boolean gains = wantsAddress(spec) && !old.isHeadless() && spec.families().size() > held.size();
+    var held = needsAddress(old) ? Services.addresses(old) : List.<String>of();
+    boolean gains = needsAddress(spec) && !Services.isHeadless(old) && spec.ipFamilies().size() > held.size();
     var taken = gains ? takeAddresses(service, spec, held, mode) : List.<String>of();
-    var kept = spec.wantsAddress() ? spec.addresses() : List.<String>of();
+    var kept = Services.wantsAddress(spec) ? Services.addresses(spec) : List.<String>of();
     var freed = held.stream().filter(address -> !kept.contains(address)).toList();
     return takePorts(service, PortPlan.update(spec, old), new Taking(taken, freed, mode));
   }
@@ -97,15 +99,15 @@ public final class ServiceAllocator {
    *
    * @throws Refusal when something cannot be had
    */
-  public void preview(ObjectNode service, Optional<ObjectNode> stored, boolean dryRun) {
+  public void preview(Service service, Optional<Service> stored, boolean dryRun) {
     var mode = dryRun ? dry : Mode.CHECK;
     var _ = stored.isPresent() ? update(service, stored.get(), mode) : create(service, mode);
   }
 
   /** For a Service that was deleted, once. */
-  public void release(ObjectNode service) {
-    var spec = ServiceSpec.of(service);
-    free(ServiceName.of(service), wantsAddress(spec) ? spec.addresses() : List.of(), spec.nodePorts());
+  public void release(Service service) {
+    var spec = service.spec();
+    free(ServiceName.of(service), needsAddress(spec) ? Services.addresses(spec) : List.of(), Services.nodePorts(spec));
   }
 
   /**
@@ -114,11 +116,11 @@ public final class ServiceAllocator {
    *
    * @param services finds one by namespace and name
    */
-  public void restore(ObjectNode deleted, BiFunction<String, String, Optional<ObjectNode>> services) {
+  public void restore(IPAddress deleted, BiFunction<String, String, Optional<Service>> services) {
     var name = ServiceName.parent(deleted);
-    var address = Metadata.name(deleted);
+    var address = deleted.name();
     if (ServiceCidrs.isAllocated(deleted) && services.apply(name.namespace(), name.name()).stream()
-        .flatMap(service -> ServiceSpec.of(service).addresses().stream())
+        .flatMap(service -> Services.addresses(service.spec()).stream())
         .map(ClusterAddresses::name).anyMatch(address::equals)) {
       var _ = addresses.create(address, name);
     }
@@ -129,24 +131,24 @@ public final class ServiceAllocator {
     return new Repair(addresses, ports);
   }
 
-  private static boolean wantsAddress(ServiceSpec spec) {
-    return spec.wantsAddress() && !spec.isHeadless();
+  private static boolean needsAddress(ServiceSpec spec) {
+    return Services.wantsAddress(spec) && !Services.isHeadless(spec);
   }
 
-  private void settle(ServiceSpec spec, Optional<ServiceSpec> old, ObjectNode service) {
+  private void settle(ServiceSpec spec, Optional<ServiceSpec> old, Service service) {
     var errors = families.settle(spec, old);
     if (!errors.isEmpty()) {
-      throw Refusals.invalid("", "Service", ServiceName.of(service).name(), errors);
+      throw Refusals.invalid("", "Service", service.name(), errors);
     }
   }
 
   /** Takes an address for each family for which the service has none, and returns these. */
-  private List<String> takeAddresses(ObjectNode service, ServiceSpec spec, List<String> held, Mode mode) {
+  private List<String> takeAddresses(Service service, ServiceSpec spec, List<String> held, Mode mode) {
     var name = ServiceName.of(service);
-    var desired = spec.addresses();
+    var desired = Services.addresses(spec);
     var all = new ArrayList<>(held);
     try {
-      for (var family : spec.families().subList(held.size(), spec.families().size())) {
+      for (var family : spec.ipFamilies().subList(held.size(), spec.ipFamilies().size())) {
         all.add(all.size() < desired.size()
             ? thisAddress(family, desired.get(all.size()), name, spec, mode) : anyAddress(family, name, mode));
       }
@@ -156,12 +158,12 @@ public final class ServiceAllocator {
       }
       throw failed;
     }
-    spec.clusterIp(all.getFirst());
-    spec.clusterIps(all);
+    spec.setClusterIP(all.getFirst());
+    spec.setClusterIPs(all);
     return List.copyOf(all.subList(held.size(), all.size()));
   }
 
-  private String anyAddress(String family, ServiceName name, Mode mode) {
+  private String anyAddress(IPFamily family, ServiceName name, Mode mode) {
     try {
       return addresses.takeAny(family, name, mode);
     } catch (TakenException none) {
@@ -169,18 +171,18 @@ public final class ServiceAllocator {
     }
   }
 
-  private String thisAddress(String family, String address, ServiceName name, ServiceSpec spec, Mode mode) {
+  private String thisAddress(IPFamily family, String address, ServiceName name, ServiceSpec spec, Mode mode) {
     try {
       addresses.take(family, address, name, mode);
       return address;
     } catch (TakenException taken) {
       var why = "failed to allocate IP " + address + ": " + taken.text();
       throw Refusals.invalid("", "Service", name.name(),
-          List.of(FieldError.invalid("spec.clusterIPs", IpFamilies.array(spec.clusterIps()), why)));
+          List.of(FieldError.invalid("spec.clusterIPs", spec.clusterIPs().json(), why)));
     }
   }
 
-  private Allocation takePorts(ObjectNode service, PortPlan plan, Taking taking) {
+  private Allocation takePorts(Service service, PortPlan plan, Taking taking) {
     var name = ServiceName.of(service);
     try {
       var taken = ports.take(plan.requested(), name.name(), taking.mode());

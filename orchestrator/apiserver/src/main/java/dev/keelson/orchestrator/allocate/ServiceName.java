@@ -1,20 +1,17 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 
 /** The Service that owns an allocation. */
 record ServiceName(String namespace, String name) {
-  static ServiceName of(ObjectNode service) {
-    return from(service.path("metadata"));
+  static ServiceName of(Service service) {
+    return new ServiceName(service.namespace(), service.name());
   }
 
   /** The service that an IPAddress belongs to. */
-  static ServiceName parent(ObjectNode address) {
-    return from(address.path("spec").path("parentRef"));
-  }
-
-  private static ServiceName from(JsonNode node) {
-    return new ServiceName(node.path("namespace").asText(""), node.path("name").asText(""));
+  static ServiceName parent(IPAddress address) {
+    var parent = address.spec().parentRef();
+    return new ServiceName(parent.namespace(), parent.name());
   }
 }

@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.allocate;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.ServiceCidrs;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 public final class ServiceRanges {
   /** One per IP family, the primary family first. */
   private final List<AddressRange> configured;
-  private final Optional<Function<Boolean, List<ObjectNode>>> serviceCidrs;
+  private final Optional<Function<Boolean, List<ServiceCIDR>>> serviceCidrs;
 
-  private ServiceRanges(List<AddressRange> configured, Optional<Function<Boolean, List<ObjectNode>>> serviceCidrs) {
+  private ServiceRanges(List<AddressRange> configured, Optional<Function<Boolean, List<ServiceCIDR>>> serviceCidrs) {
     this.configured = configured;
     this.serviceCidrs = serviceCidrs;
   }
@@ -30,7 +30,7 @@ public final class ServiceRanges {
    */
   public static ServiceRanges of(String flag) {
     var ranges = Stream.of(flag.split(",", -1)).map(text -> AddressRange.of(text.strip())).toList();
-    var families = new HashSet<String>();
+    var families = EnumSet.noneOf(IPFamily.class);
     for (var range : ranges) {
       if (!families.add(range.family())) {
         throw new IllegalArgumentException("service IP ranges \"" + flag + "\" may contain only one range for "
@@ -46,7 +46,7 @@ public final class ServiceRanges {
    * @param cached all of them, without a request to the store
    * @param current all of them, not older than the call
    */
-  public ServiceRanges and(Supplier<List<ObjectNode>> cached, Supplier<List<ObjectNode>> current) {
+  public ServiceRanges and(Supplier<List<ServiceCIDR>> cached, Supplier<List<ServiceCIDR>> current) {
     return new ServiceRanges(configured, Optional.of(fresh -> fresh ? current.get() : cached.get()));
   }
 
@@ -72,11 +72,11 @@ public final class ServiceRanges {
    * The ranges of a family that new Services may use, that of the flag first. The flag counts in place of the spec of
    * the default ServiceCIDR, so a server works before that object is created or updated.
    */
-  List<AddressRange> ready(String family, boolean fresh) {
+  List<AddressRange> ready(IPFamily family, boolean fresh) {
     var ranges = new ArrayList<>(configured);
     var added = new ArrayList<AddressRange>();
     for (var object : serviceCidrs.map(all -> all.apply(fresh)).orElse(List.of())) {
-      boolean isDefault = Metadata.name(object).equals(ServiceCidrs.DEFAULT);
+      boolean isDefault = object.name().equals(ServiceCidrs.DEFAULT);
       boolean isReady = ServiceCidrs.isReady(object);
       if (isDefault && !isReady) {
         ranges.clear();
@@ -85,6 +85,6 @@ public final class ServiceRanges {
       }
     }
     ranges.addAll(added);
-    return ranges.stream().filter(range -> range.family().equals(family) && range.size() > 0).distinct().toList();
+    return ranges.stream().filter(range -> range.family() == family && range.size() > 0).distinct().toList();
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.typed.Typing;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
 
 /** Rejects fields that an apply must not contain. */
@@ -14,19 +15,19 @@ final class ApplyRestrictions {
     if (Trees.deeperThan(desired, Limits.DEPTH_MAX)) {
       throw Refusals.badRequest("the object is nested deeper than " + Limits.DEPTH_MAX + " levels");
     }
-    var apiVersion = desired.path("apiVersion").asText();
-    var kind = desired.path("kind").asText();
+    var object = ApiObject.of(desired);
+    var apiVersion = object.apiVersion();
+    var kind = object.kind();
     if (!apiVersion.equals(writer.apiVersion()) || !kind.equals(shape.type())) {
       throw Refusals.badRequest("invalid object type: " + groupVersionKind(apiVersion, kind));
     }
-    if (!Entries.in(desired).isMissingNode() && !Entries.in(desired).isNull()) {
+    if (object.metadata().hasManagedFields()) {
       throw Refusals.badRequest("metadata.managedFields must be nil");
     }
     var errors = Typing.errors(desired, shape);
     if (!errors.isEmpty()) {
       throw Refusals.badRequest("failed to create typed patch object (%s/%s; %s): %s".formatted(
-          desired.path("metadata").path("namespace").asText(), desired.path("metadata").path("name").asText(),
-          groupVersionKind(apiVersion, kind), errors));
+          object.namespace(), object.name(), groupVersionKind(apiVersion, kind), errors));
     }
   }
 

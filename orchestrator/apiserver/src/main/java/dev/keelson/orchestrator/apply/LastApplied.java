@@ -10,7 +10,9 @@ import dev.keelson.orchestrator.apply.typed.Comparison;
 import dev.keelson.orchestrator.apply.typed.Extraction;
 import dev.keelson.orchestrator.apply.typed.Typing;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,7 +35,7 @@ final class LastApplied {
       return false;
     }
     return read(live)
-        .filter(applied -> applied.path("apiVersion").asText().equals(writer.apiVersion()))
+        .filter(applied -> ApiObject.of(applied).apiVersion().equals(writer.apiVersion()))
         .filter(applied -> Typing.errors(applied, shape).isEmpty())
         .map(applied -> conflicts.fields().difference(unchanged(applied, live, shape)).isEmpty())
         .orElse(false);
@@ -45,13 +47,10 @@ final class LastApplied {
       return;
     }
     var applied = desired.deepCopy();
-    if (applied.path("metadata").get("annotations") instanceof ObjectNode annotations) {
-      annotations.remove(ANNOTATION);
-    }
-    if (object.path("metadata").get("annotations") instanceof ObjectNode annotations) {
-      var text = sorted(applied) + "\n";
-      annotations.put(ANNOTATION, bytes(annotations) + text.length() > Limits.ANNOTATIONS_BYTES_MAX ? "" : text);
-    }
+    ApiObject.of(applied).metadata().annotations().remove(ANNOTATION);
+    var annotations = ApiObject.of(object).metadata().annotations();
+    var text = sorted(applied) + "\n";
+    annotations.put(ANNOTATION, bytes(annotations) + text.length() > Limits.ANNOTATIONS_BYTES_MAX ? "" : text);
   }
 
   private static FieldSet unchanged(ObjectNode applied, ObjectNode live, StructShape shape) {
@@ -70,7 +69,7 @@ final class LastApplied {
   }
 
   private static String text(JsonNode object) {
-    return object.path("metadata").path("annotations").path(ANNOTATION).asText();
+    return ApiObject.of(object).annotation(ANNOTATION);
   }
 
   private static String sorted(JsonNode node) {
@@ -81,10 +80,10 @@ final class LastApplied {
     }
   }
 
-  private static int bytes(ObjectNode annotations) {
-    return annotations.propertyStream()
+  private static int bytes(Map<String, String> annotations) {
+    return annotations.entrySet().stream()
         .filter(annotation -> !annotation.getKey().equals(ANNOTATION))
-        .mapToInt(annotation -> annotation.getKey().length() + annotation.getValue().asText().length())
+        .mapToInt(annotation -> annotation.getKey().length() + annotation.getValue().length())
         .sum();
   }
 }

@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.typed.Comparison;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.types.meta.v1.ManagedFieldsEntry;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.view.ListView;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,7 +42,7 @@ public final class ManagedFields {
     Entries.remove(object);
     var changes = Comparison.of(before, object, shape).without(writer.ignored());
     var changed = !changes.removed().isEmpty() || !changes.written().difference(UnmanagedFields.META).isEmpty();
-    if (isUntouched(own, Entries.in(before), writer)) {
+    if (isUntouched(own.json(), Entries.in(before).json(), writer)) {
       if (!changed) {
         Entries.keep(object, before);
         return;
@@ -79,7 +82,8 @@ public final class ManagedFields {
   }
 
   /** The object's own account if it has one that can be read, for clients may edit it; else the old object's. */
-  private static FieldManagers managers(JsonNode own, JsonNode olds, Writer writer) {
+  private static FieldManagers managers(
+      ListView<ManagedFieldsEntry> own, List<ManagedFieldsEntry> olds, Writer writer) {
     if (writer.subresource().isEmpty()) {
       if (Entries.isReset(own)) {
         return new FieldManagers();

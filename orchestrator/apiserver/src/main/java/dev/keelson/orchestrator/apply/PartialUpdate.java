@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.apply;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.typed.Changes;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.meta.v1.ManagedFieldsEntry;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,7 +15,8 @@ final class PartialUpdate {
   private PartialUpdate() {}
 
   /** Returns false, and leaves the object as it is, if the entries need more: to be merged, started or repaired. */
-  static boolean apply(ObjectNode object, JsonNode entries, Changes changes, Writer writer, String now) {
+  static boolean apply(
+      ObjectNode object, List<ManagedFieldsEntry> entries, Changes changes, Writer writer, String now) {
     if (entries.isEmpty() || entries.size() >= Limits.UPDATERS_MAX) {
       return false;
     }
@@ -23,12 +24,12 @@ final class PartialUpdate {
     var taken = changes.written().difference(UnmanagedFields.META);
     var lost = changes.written().difference(taken).union(changes.removed());
     var seen = new ArrayList<FieldManager>();
-    var kept = new ArrayList<JsonNode>();
-    var concerned = object.arrayNode();
+    var kept = new ArrayList<ManagedFieldsEntry>();
+    var concerned = new ArrayList<ManagedFieldsEntry>();
     boolean renewed = false;
     for (var entry : entries) {
       var manager = Entries.manager(entry);
-      var fields = entry.path("fieldsV1");
+      var fields = entry.fieldsV1();
       if (manager.isEmpty() || seen.contains(manager.get()) || fields.isEmpty()) {
         return false;
       }
@@ -36,8 +37,8 @@ final class PartialUpdate {
       boolean own = manager.get().equals(self) && !taken.isEmpty();
       if (FieldsV1.mayOverlap(fields, lost)) {
         concerned.add(entry);
-      } else if (own && entry.has("time") && FieldsV1.containsAll(fields, taken)) {
-        kept.add(Trees.shallowCopy(entry).put("time", now));
+      } else if (own && entry.hasTime() && FieldsV1.containsAll(fields, taken)) {
+        kept.add(entry.shallowCopy().setTimeText(now));
         renewed = true;
       } else if (own || FieldsV1.mayOverlap(fields, taken)) {
         concerned.add(entry);

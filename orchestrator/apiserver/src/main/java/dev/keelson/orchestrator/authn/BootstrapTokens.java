@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.authn;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
@@ -37,15 +37,15 @@ public final class BootstrapTokens implements TokenAuthenticator {
       return Optional.empty();
     }
     var id = parts.group(1);
-    return objects.find("secrets", "kube-system", "bootstrap-token-" + id)
+    return objects.find("secrets", "kube-system", "bootstrap-token-" + id).map(Secret::of)
         .filter(secret -> isGood(secret, id, parts.group(2)))
         .map(secret -> new TokenUser(user(secret, id), Audiences.commonOrRefuse(audiences, apiAudiences)));
   }
 
-  private boolean isGood(JsonNode secret, String id, String password) {
-    return secret.path("type").asText().equals("bootstrap.kubernetes.io/token")
-        && secret.path("metadata").path("deletionTimestamp").isMissingNode()
-        && MessageDigest.isEqual(data(secret, "token-secret"), password.getBytes(StandardCharsets.US_ASCII))
+  private boolean isGood(Secret secret, String id, String password) {
+    return secret.type().equals("bootstrap.kubernetes.io/token")
+        && !secret.isDeleting()
+        && MessageDigest.isEqual(SecretData.of(secret, "token-secret"), password.getBytes(StandardCharsets.US_ASCII))
         && text(secret, "token-id").equals(id)
         && !isExpired(text(secret, "expiration"))
         && text(secret, "usage-bootstrap-authentication").equals("true");
@@ -60,7 +60,7 @@ public final class BootstrapTokens implements TokenAuthenticator {
     }
   }
 
-  private static User user(JsonNode secret, String id) {
+  private static User user(Secret secret, String id) {
     var groups = new ArrayList<>(List.of(Names.BOOTSTRAPPERS));
     for (var group : text(secret, "auth-extra-groups").split(",", -1)) {
       if (group.isEmpty()) {
@@ -74,11 +74,7 @@ public final class BootstrapTokens implements TokenAuthenticator {
     return new User(Names.BOOTSTRAP_PREFIX + id, "", groups, Map.of());
   }
 
-  private static String text(JsonNode secret, String key) {
-    return new String(data(secret, key), StandardCharsets.UTF_8);
-  }
-
-  private static byte[] data(JsonNode secret, String key) {
-    return SecretData.of(secret, key);
+  private static String text(Secret secret, String key) {
+    return new String(SecretData.of(secret, key), StandardCharsets.UTF_8);
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authn;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.user.BadCredentials;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,15 +13,15 @@ record BoundObjectCheck(ObjectLookup objects, InstantSource clock) {
   /** An object that a token names. */
   record Named(String resource, String kind, String namespace, String name, String uid) {}
 
-  ObjectNode check(Named named) {
-    var found = objects.find(named.resource, named.namespace, named.name);
+  ApiObject check(Named named) {
+    var found = objects.find(named.resource, named.namespace, named.name).map(ApiObject::of);
     if (found.isEmpty()) {
       throw new BadCredentials("%s \"%s\" not found".formatted(named.resource, named.name));
     }
-    var metadata = found.get().path("metadata");
-    if (!metadata.path("uid").asText().equals(named.uid)) {
+    var metadata = found.get().metadata();
+    if (!metadata.uid().equals(named.uid)) {
       throw new BadCredentials("%s UID (%s) does not match claim (%s)".formatted(
-          named.kind, metadata.path("uid").asText(), named.uid));
+          named.kind, metadata.uid(), named.uid));
     }
     if (deleted(metadata).filter(when -> when.isBefore(clock.instant().minus(Limits.DELETED_LEEWAY))).isPresent()) {
       throw new BadCredentials("%s %s/%s has been deleted".formatted(named.kind, named.namespace, named.name));
@@ -29,9 +29,9 @@ record BoundObjectCheck(ObjectLookup objects, InstantSource clock) {
     return found.get();
   }
 
-  private static Optional<Instant> deleted(JsonNode metadata) {
+  private static Optional<Instant> deleted(ObjectMeta metadata) {
     try {
-      var when = metadata.path("deletionTimestamp").asText("");
+      var when = metadata.deletionTimestampText();
       return when.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(when));
     } catch (DateTimeParseException _) {
       return Optional.empty();

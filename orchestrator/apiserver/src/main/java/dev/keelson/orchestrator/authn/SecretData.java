@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.authn;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.util.Base64;
 
 /** Decodes the values of a Secret. */
@@ -8,9 +8,9 @@ final class SecretData {
   private SecretData() {}
 
   /** Empty when it is missing or unreadable. */
-  static byte[] of(JsonNode secret, String key) {
+  static byte[] of(Secret secret, String key) {
     try {
-      return Base64.getDecoder().decode(secret.path("data").path(key).asText());
+      return Base64.getDecoder().decode(secret.data().json().path(key).asText());
     } catch (IllegalArgumentException _) {
       return new byte[0];
     }

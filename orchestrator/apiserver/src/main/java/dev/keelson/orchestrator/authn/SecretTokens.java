@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authn;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTClaimsSet;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ public final class SecretTokens implements TokenAuthenticator {
   private final ObjectLookup objects;
   private final BoundObjectCheck boundObjects;
   private final List<String> apiAudiences;
-  private final Consumer<ObjectNode> used;
+  private final Consumer<Secret> used;
 
   /**
    * Verifies tokens with these keys.
@@ -36,7 +36,7 @@ public final class SecretTokens implements TokenAuthenticator {
    * @param used receives the Secret of each genuine token, and must not change it
    */
   public SecretTokens(List<PublicKey> keys, List<String> apiAudiences, ObjectLookup objects, InstantSource clock,
-      Consumer<ObjectNode> used) {
+      Consumer<Secret> used) {
     this.used = used;
     this.signed = new SignedTokens(keys, List.of(ISSUER));
     this.objects = objects;
@@ -57,16 +57,15 @@ public final class SecretTokens implements TokenAuthenticator {
     boundObjects.check(new BoundObjectCheck.Named(
         "serviceaccounts", "ServiceAccount", account.namespace(), account.name(), uid));
     used.accept(secret);
-    if (!secret.path("metadata").path("labels").path(INVALID_SINCE).asText().isEmpty()) {
+    if (!secret.label(INVALID_SINCE).isEmpty()) {
       throw new BadCredentials("service account token has been marked invalid; remove the label " + INVALID_SINCE
           + " from its Secret to use it again");
     }
     return new TokenUser(ServiceAccountTokens.userOf(account, uid, Map.of()), common);
   }
 
-  private ObjectNode checkSecret(String namespace, String name, String token) {
-    var secret = objects.find("secrets", namespace, name)
-        .filter(found -> found.path("metadata").path("deletionTimestamp").isMissingNode());
+  private Secret checkSecret(String namespace, String name, String token) {
+    var secret = objects.find("secrets", namespace, name).map(Secret::of).filter(found -> !found.isDeleting());
     if (secret.isEmpty()) {
       throw new BadCredentials("service account token has been invalidated");
     }

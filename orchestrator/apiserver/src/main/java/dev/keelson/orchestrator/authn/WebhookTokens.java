@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.authn;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
+import dev.keelson.orchestrator.types.authentication.v1.TokenReviewSpec;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.webhook.HttpEndpoint;
@@ -34,19 +34,19 @@ public final class WebhookTokens implements TokenAuthenticator {
 
   @Override
   public Optional<TokenUser> authenticate(String token, List<String> audiences) {
-    var spec = JsonNodeFactory.instance.objectNode().put("token", token);
-    audiences.forEach(spec.putArray("audiences")::add);
+    var spec = TokenReviewSpec.empty().setToken(token).setAudiences(audiences);
     return cache.get(spec.toString(), () -> user(review(spec), token, audiences), _ -> settings.cacheTtl());
   }
 
-  private JsonNode review(JsonNode spec) {
+  private JsonNode review(TokenReviewSpec spec) {
     try {
-      return client.send("authentication.k8s.io/" + settings.version(), "TokenReview", spec);
+      return client.send("authentication.k8s.io/" + settings.version(), "TokenReview", spec.json());
     } catch (IOException failed) {
       throw new BadCredentials("failed to call the authentication webhook: " + failed.getMessage());
     }
   }
 
+  /** No codec has checked the status. A view would take 1 or "true" for true. */
   private Optional<TokenUser> user(JsonNode status, String token, List<String> audiences) {
     if (!status.path("authenticated").booleanValue()) {
       var error = status.path("error").asText("");

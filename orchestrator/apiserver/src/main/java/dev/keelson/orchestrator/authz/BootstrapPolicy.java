@@ -1,12 +1,15 @@
 package dev.keelson.orchestrator.authz;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.LabelSelector;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** The default roles and bindings, read from {@code bootstrap-rbac.txt}, which describes its format. */
@@ -14,7 +17,7 @@ public final class BootstrapPolicy {
   private static final String RESOURCE = "bootstrap-rbac.txt";
 
   /** An object and its kind, ready to be written. */
-  public record Item(RbacKind kind, ObjectNode object) {}
+  public record Item(RbacKind kind, ApiObject object) {}
 
   private final List<Item> items = new ArrayList<>();
 
@@ -33,7 +36,7 @@ public final class BootstrapPolicy {
     var policy = new BootstrapPolicy();
     for (var line : text.split("\n", -1)) {
       if (line.startsWith("  ")) {
-        policy.items.getLast().object().withArray("rules").add(rule(line.strip()).toJson());
+        ClusterRole.of(policy.items.getLast().object().json()).editRules().add(rule(line.strip()).toPolicyRule());
       } else if (!line.isBlank() && !line.startsWith("#")) {
         policy.items.add(item(line.split(" ", -1)));
       }
@@ -53,13 +56,13 @@ public final class BootstrapPolicy {
     };
   }
 
-  private static ObjectNode clusterRole(String[] words) {
-    var role = RbacObjects.create(RbacKind.CLUSTER_ROLE, "", words[1]);
+  private static ClusterRole clusterRole(String[] words) {
+    var role = ClusterRole.of(RbacObjects.create(RbacKind.CLUSTER_ROLE, "", words[1]).json());
     for (int i = 2; i < words.length; i += 2) {
       switch (words[i]) {
-        case "aggregate-to" -> role.withObject("/metadata/labels").put(Aggregation.LABEL_PREFIX + words[i + 1], "true");
-        case "aggregates" -> role.withObject("/aggregationRule").withArray("clusterRoleSelectors").addObject()
-            .putObject("matchLabels").put(Aggregation.LABEL_PREFIX + words[i + 1], "true");
+        case "aggregate-to" -> role.editMetadata().editLabels().put(Aggregation.LABEL_PREFIX + words[i + 1], "true");
+        case "aggregates" -> role.editAggregationRule().editClusterRoleSelectors()
+            .add(LabelSelector.empty().setMatchLabels(Map.of(Aggregation.LABEL_PREFIX + words[i + 1], "true")));
         default -> throw new IllegalArgumentException(RESOURCE + ": " + words[i] + "?");
       }
     }

@@ -1,11 +1,12 @@
 package dev.keelson.orchestrator.authz;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
@@ -34,16 +35,16 @@ public final class Escalation {
   /**
    * Before a role is created, or changed in its rules.
    *
-   * @param role a Role or ClusterRole as it is to be
+   * @param role as it is to be; a Role is viewed as a ClusterRole, which has all its fields
    * @throws Refusal 403 when it allows what the user may not do
    */
-  public void requireRole(User user, RbacKind kind, JsonNode role) {
-    var namespace = role.path("metadata").path("namespace").asText("");
-    var name = role.path("metadata").path("name").asText();
+  public void requireRole(User user, RbacKind kind, ClusterRole role) {
+    var namespace = role.namespace();
+    var name = role.name();
     if (user.isIn(Names.MASTERS) || may(user, "escalate", kind, namespace, name)) {
       return;
     }
-    if (Aggregation.isAggregated(role)) {
+    if (role.hasAggregationRule()) {
       requireEverything(user, kind, namespace, name);
     }
     requireHeld(user, kind, namespace, name, Rule.all(role));
@@ -54,8 +55,8 @@ public final class Escalation {
    *
    * @throws Refusal 403
    */
-  public void requireAggregated(User user, JsonNode role) {
-    var name = role.path("metadata").path("name").asText();
+  public void requireAggregated(User user, ClusterRole role) {
+    var name = role.name();
     if (!user.isIn(Names.MASTERS) && !may(user, "escalate", RbacKind.CLUSTER_ROLE, "", name)) {
       requireEverything(user, RbacKind.CLUSTER_ROLE, "", name);
     }
@@ -75,17 +76,18 @@ public final class Escalation {
   /**
    * Before a binding is created, or changed in its subjects.
    *
+   * @param binding may be a ClusterRoleBinding, which has the same fields
    * @throws Refusal 403 when it gives what the user may not do; 404 when its role is not there
    */
-  public void requireBinding(User user, RbacKind kind, JsonNode binding) {
-    var namespace = binding.path("metadata").path("namespace").asText("");
+  public void requireBinding(User user, RbacKind kind, RoleBinding binding) {
+    var namespace = binding.namespace();
     var role = RoleRef.of(binding);
     if (user.isIn(Names.MASTERS) || may(user, "bind", role.kind(), namespace, role.name())) {
       return;
     }
     var rules = index.rules(role).orElseThrow(() -> new Refusal(
         Reason.NOT_FOUND, role.notFound(), Details.of(role.name(), RbacKind.GROUP, singular(role.kind()))));
-    requireHeld(user, kind, namespace, binding.path("metadata").path("name").asText(), rules);
+    requireHeld(user, kind, namespace, binding.name(), rules);
   }
 
   private boolean may(User user, String verb, RbacKind kind, String namespace, String name) {

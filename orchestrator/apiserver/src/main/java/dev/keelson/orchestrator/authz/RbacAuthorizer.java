@@ -44,18 +44,18 @@ public final class RbacAuthorizer implements Authorizer {
   }
 
   private boolean visitAll(String namespace, User user, BiPredicate<Grant, List<Rule>> enough) {
-    if (visitOne(namespace, Subject.user(user.name()), enough)) {
+    if (visitOne(namespace, Grantee.user(user.name()), enough)) {
       return true;
     }
     for (var group : user.groups()) {
-      if (visitOne(namespace, Subject.group(group), enough)) {
+      if (visitOne(namespace, Grantee.group(group), enough)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean visitOne(String namespace, Subject subject, BiPredicate<Grant, List<Rule>> enough) {
+  private boolean visitOne(String namespace, Grantee subject, BiPredicate<Grant, List<Rule>> enough) {
     for (var grant : index.grants(namespace, subject)) {
       if (enough.test(grant, index.rules(grant.role()).orElse(List.of()))) {
         return true;

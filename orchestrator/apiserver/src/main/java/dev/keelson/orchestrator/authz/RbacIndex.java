@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.authz;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.GoQuote;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RbacIndex {
   private final Map<RoleRef, List<Rule>> roles = new ConcurrentHashMap<>();
-  private final Map<String, Map<Subject, List<Grant>>> grants = new ConcurrentHashMap<>();
-  private final Map<RbacKind, Map<String, ObjectNode>> bindings = new ConcurrentHashMap<>();
+  private final Map<String, Map<Grantee, List<Grant>>> grants = new ConcurrentHashMap<>();
+  private final Map<RbacKind, Map<String, RoleBinding>> bindings = new ConcurrentHashMap<>();
 
   /** An object is new, or has changed. The tree is read now, and kept where it is a binding: it must not change. */
-  public void put(RbacKind kind, ObjectNode object) {
+  public void put(RbacKind kind, ApiObject object) {
     if (kind.isBinding()) {
-      bind(key(object), namespace(object),
-          Optional.ofNullable(known(kind).put(key(object), object)), Optional.of(object));
+      var binding = RoleBinding.of(object.json());
+      bind(key(object), object.namespace(),
+          Optional.ofNullable(known(kind).put(key(object), binding)), Optional.of(binding));
     } else {
-      roles.put(role(kind, object), Rule.all(object));
+      roles.put(role(kind, object), Rule.all(ClusterRole.of(object.json())));
     }
   }
 
   /** An object is gone; of the tree only the names count. */
-  public void remove(RbacKind kind, ObjectNode object) {
+  public void remove(RbacKind kind, ApiObject object) {
     if (kind.isBinding()) {
-      bind(key(object), namespace(object),
-          Optional.ofNullable(known(kind).remove(key(object))), Optional.empty());
+      bind(key(object), object.namespace(), Optional.ofNullable(known(kind).remove(key(object))), Optional.empty());
     } else {
       roles.remove(role(kind, object));
     }
@@ -52,19 +53,20 @@ public final class RbacIndex {
   }
 
   /** What a subject is given in a namespace (empty: in the whole cluster). */
-  List<Grant> grants(String namespace, Subject subject) {
+  List<Grant> grants(String namespace, Grantee subject) {
     return grants.getOrDefault(namespace, Map.of()).getOrDefault(subject, List.of());
   }
 
-  private Map<String, ObjectNode> known(RbacKind kind) {
+  private Map<String, RoleBinding> known(RbacKind kind) {
     return bindings.computeIfAbsent(kind, _ -> new ConcurrentHashMap<>());
   }
 
-  private void bind(String key, String namespace, Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    Set<Subject> concerned = new HashSet<>();
-    var now = new HashMap<Subject, Grant>();
-    before.ifPresent(object -> subjects(object, subject -> Subject.of(subject, namespace).ifPresent(concerned::add)));
-    after.ifPresent(object -> subjects(object, subject -> Subject.of(subject, namespace)
+  private void bind(String key, String namespace, Optional<RoleBinding> before, Optional<RoleBinding> after) {
+    Set<Grantee> concerned = new HashSet<>();
+    var now = new HashMap<Grantee, Grant>();
+    before.ifPresent(object ->
+        object.subjects().forEach(subject -> Grantee.of(subject, namespace).ifPresent(concerned::add)));
+    after.ifPresent(object -> object.subjects().forEach(subject -> Grantee.of(subject, namespace)
         .ifPresent(one -> now.putIfAbsent(one, new Grant(key, RoleRef.of(object), reason(object, subject))))));
     concerned.addAll(now.keySet());
     var here = grants.computeIfAbsent(namespace, _ -> new ConcurrentHashMap<>());
@@ -83,29 +85,21 @@ public final class RbacIndex {
     return others.isEmpty() ? null : List.copyOf(others);
   }
 
-  private static void subjects(JsonNode binding, Consumer<JsonNode> each) {
-    binding.path("subjects").forEach(each);
-  }
-
-  private static String reason(JsonNode binding, JsonNode subject) {
+  private static String reason(RoleBinding binding, Subject subject) {
     var role = RoleRef.of(binding);
-    var namespace = namespace(binding);
-    var name = binding.path("metadata").path("name").asText();
+    var namespace = binding.namespace();
+    var name = binding.name();
     return "RBAC: allowed by "
         + (namespace.isEmpty() ? RbacKind.CLUSTER_ROLE_BINDING.kind() + " " + GoQuote.quote(name)
             : RbacKind.ROLE_BINDING.kind() + " " + GoQuote.quote(name + "/" + namespace))
-        + " of " + role.kind().kind() + " " + GoQuote.quote(role.name()) + " to " + Subject.text(subject, namespace);
+        + " of " + role.kind().kind() + " " + GoQuote.quote(role.name()) + " to " + Grantee.text(subject, namespace);
   }
 
-  private static RoleRef role(RbacKind kind, JsonNode object) {
-    return new RoleRef(kind, namespace(object), object.path("metadata").path("name").asText());
+  private static RoleRef role(RbacKind kind, ApiObject object) {
+    return new RoleRef(kind, object.namespace(), object.name());
   }
 
-  private static String namespace(JsonNode object) {
-    return object.path("metadata").path("namespace").asText("");
-  }
-
-  private static String key(JsonNode object) {
-    return namespace(object) + "/" + object.path("metadata").path("name").asText();
+  private static String key(ApiObject object) {
+    return object.namespace() + "/" + object.name();
   }
 }

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.authz;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Subject;
 import java.util.List;
 
 /** Builds the roles and bindings that the server creates. */
@@ -10,15 +12,12 @@ final class RbacObjects {
 
   private RbacObjects() {}
 
-  static ObjectNode create(RbacKind kind, String namespace, String name) {
-    var object = JsonNodeFactory.instance.objectNode()
-        .put("kind", kind.kind()).put("apiVersion", RbacKind.GROUP + "/" + RbacKind.VERSION);
-    var metadata = object.putObject("metadata").put("name", name);
-    if (!namespace.isEmpty()) {
-      metadata.put("namespace", namespace);
-    }
-    metadata.putObject("labels").put("kubernetes.io/bootstrapping", "rbac-defaults");
-    metadata.putObject("annotations").put(AUTOUPDATE, "true");
+  static ApiObject create(RbacKind kind, String namespace, String name) {
+    var object = ApiObject.of(JsonNodeFactory.instance.objectNode()
+        .put("kind", kind.kind()).put("apiVersion", RbacKind.GROUP + "/" + RbacKind.VERSION));
+    var metadata = object.editMetadata().setName(name).setNamespace(namespace).omitEmpty();
+    metadata.editLabels().put("kubernetes.io/bootstrapping", "rbac-defaults");
+    metadata.editAnnotations().put(AUTOUPDATE, "true");
     return object;
   }
 
@@ -27,31 +26,27 @@ final class RbacObjects {
    *
    * @param subjects {@code user:NAME}, {@code group:NAME}, {@code account:NAMESPACE/NAME}
    */
-  static ObjectNode binding(RbacKind kind, String namespace, String name, String role, List<String> subjects) {
-    var binding = create(kind, namespace, name);
-    var all = binding.putArray("subjects");
+  static RoleBinding binding(RbacKind kind, String namespace, String name, String role, List<String> subjects) {
+    var binding = RoleBinding.of(create(kind, namespace, name).json());
     for (var subject : subjects) {
       int colon = subject.indexOf(':');
-      put(all.addObject(), subject.substring(0, colon), subject.substring(colon + 1));
+      binding.editSubjects().add(subject(subject.substring(0, colon), subject.substring(colon + 1)));
     }
     var roleKind = kind == RbacKind.ROLE_BINDING ? RbacKind.ROLE : RbacKind.CLUSTER_ROLE;
-    binding.putObject("roleRef").put("apiGroup", RbacKind.GROUP).put("kind", roleKind.kind()).put("name", role);
-    if (all.isEmpty()) {
-      binding.remove("subjects");
-    }
+    binding.editRoleRef().setApiGroup(RbacKind.GROUP).setKind(roleKind.kind()).setName(role);
     return binding;
   }
 
-  private static void put(ObjectNode subject, String kind, String name) {
-    switch (kind) {
-      case "user" -> subject.put("kind", "User").put("apiGroup", RbacKind.GROUP).put("name", name);
-      case "group" -> subject.put("kind", "Group").put("apiGroup", RbacKind.GROUP).put("name", name);
+  private static Subject subject(String kind, String name) {
+    return switch (kind) {
+      case "user" -> Subject.empty().setKind("User").setApiGroup(RbacKind.GROUP).setName(name);
+      case "group" -> Subject.empty().setKind("Group").setApiGroup(RbacKind.GROUP).setName(name);
       case "account" -> {
         int slash = name.indexOf('/');
-        subject.put("kind", "ServiceAccount")
-            .put("name", name.substring(slash + 1)).put("namespace", name.substring(0, slash));
+        yield Subject.empty().setKind("ServiceAccount")
+            .setName(name.substring(slash + 1)).setNamespace(name.substring(0, slash));
       }
       default -> throw new IllegalArgumentException("unknown kind of subject: " + kind);
-    }
+    };
   }
 }

@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.authz;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Updates the objects of {@link BootstrapPolicy} at a start: adds missing rules, keeps those that operators added, and
@@ -15,10 +17,10 @@ public final class Reconciliation {
     record Keep() implements Step {}
 
     /** Write it; it keeps the identity and the version of the one there is. */
-    record Write(ObjectNode object) implements Step {}
+    record Write(ApiObject object) implements Step {}
 
     /** Delete the one there is and create this: what a binding gives cannot be changed. */
-    record Replace(ObjectNode object) implements Step {}
+    record Replace(ApiObject object) implements Step {}
   }
 
   private static final Step KEEP = new Step.Keep();
@@ -26,69 +28,59 @@ public final class Reconciliation {
   private Reconciliation() {}
 
   /** What to do when there is an object of that name; when there is none, it is created as the policy has it. */
-  public static Step step(BootstrapPolicy.Item wanted, ObjectNode there) {
-    if (there.path("metadata").path("annotations").path(RbacObjects.AUTOUPDATE).asText().equals("false")) {
+  public static Step step(BootstrapPolicy.Item wanted, ApiObject there) {
+    if (there.annotation(RbacObjects.AUTOUPDATE).equals("false")) {
       return KEEP;
     }
-    return wanted.kind().isBinding() ? binding(wanted.object(), there) : role(wanted.object(), there);
+    var object = wanted.object().json();
+    return wanted.kind().isBinding() ? binding(RoleBinding.of(object), RoleBinding.of(there.json()))
+        : role(ClusterRole.of(object), ClusterRole.of(there.json()));
   }
 
-  private static Step role(ObjectNode wanted, ObjectNode there) {
-    var result = there.deepCopy();
+  private static Step role(ClusterRole wanted, ClusterRole there) {
+    var result = there.copy();
     boolean changed = addMetadata(wanted, result);
-    if (Aggregation.isAggregated(wanted)) {
-      changed |= addAll(wanted.path("aggregationRule"), result.withObject("/aggregationRule"), "clusterRoleSelectors");
+    if (wanted.hasAggregationRule()) {
+      changed |= addAll(wanted.copy().aggregationRule().clusterRoleSelectors(),
+          result.editAggregationRule()::editClusterRoleSelectors);
     } else {
       for (var rule : Coverage.missing(Rule.all(there), Rule.all(wanted))) {
-        result.withArray("rules").add(rule.toJson());
+        result.editRules().add(rule.toPolicyRule());
         changed = true;
       }
     }
     return changed ? new Step.Write(result) : KEEP;
   }
 
-  private static Step binding(ObjectNode wanted, ObjectNode there) {
+  private static Step binding(RoleBinding wanted, RoleBinding there) {
     if (!RoleRef.of(wanted).equals(RoleRef.of(there))) {
-      var fresh = wanted.deepCopy();
-      addAll(there, fresh, "subjects");
+      var fresh = wanted.copy();
+      addAll(there.copy().subjects(), fresh::editSubjects);
       return new Step.Replace(fresh);
     }
-    var result = there.deepCopy();
+    var result = there.copy();
     boolean changed = addMetadata(wanted, result);
-    changed |= addAll(wanted, result, "subjects");
+    changed |= addAll(wanted.copy().subjects(), result::editSubjects);
     return changed ? new Step.Write(result) : KEEP;
   }
 
-  private static boolean addMetadata(JsonNode wanted, ObjectNode result) {
-    boolean changed = false;
-    for (var field : new String[] {"labels", "annotations"}) {
-      for (var one : wanted.path("metadata").path(field).properties()) {
-        if (!one.getValue().equals(result.path("metadata").path(field).path(one.getKey()))) {
-          result.withObject("/metadata/" + field).set(one.getKey(), one.getValue());
-          changed = true;
-        }
-      }
-    }
-    return changed;
+  private static boolean addMetadata(ApiObject wanted, ApiObject result) {
+    var metadata = result.editMetadata();
+    var before = metadata.copy();
+    wanted.metadata().labels().forEach((key, value) -> metadata.editLabels().put(key, value));
+    wanted.metadata().annotations().forEach((key, value) -> metadata.editAnnotations().put(key, value));
+    return !metadata.equals(before);
   }
 
-  private static boolean addAll(JsonNode from, ObjectNode to, String list) {
+  /** An absent list stays absent if there is nothing to add. */
+  private static <T> boolean addAll(List<T> from, Supplier<List<T>> to) {
     boolean changed = false;
-    for (var item : from.path(list)) {
-      if (find(to.path(list), item).isEmpty()) {
-        to.withArray(list).add(item.deepCopy());
+    for (var item : from) {
+      if (!to.get().contains(item)) {
+        to.get().add(item);
         changed = true;
       }
     }
     return changed;
-  }
-
-  private static Optional<JsonNode> find(JsonNode list, JsonNode item) {
-    for (var one : list) {
-      if (one.equals(item)) {
-        return Optional.of(one);
-      }
-    }
-    return Optional.empty();
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authz;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.GoQuote;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 
 /**
  * A reference from a binding to a role.
@@ -10,11 +10,11 @@ import dev.keelson.base.GoQuote;
  */
 record RoleRef(RbacKind kind, String namespace, String name) {
   /** A binding in a namespace may give a cluster role there. */
-  static RoleRef of(JsonNode binding) {
-    var reference = binding.path("roleRef");
-    var name = reference.path("name").asText();
-    return reference.path("kind").asText().equals(RbacKind.ROLE.kind())
-        ? new RoleRef(RbacKind.ROLE, binding.path("metadata").path("namespace").asText(""), name)
+  static RoleRef of(RoleBinding binding) {
+    var reference = binding.roleRef();
+    var name = reference.name();
+    return reference.kind().equals(RbacKind.ROLE.kind())
+        ? new RoleRef(RbacKind.ROLE, binding.namespace(), name)
         : new RoleRef(RbacKind.CLUSTER_ROLE, "", name);
   }
 

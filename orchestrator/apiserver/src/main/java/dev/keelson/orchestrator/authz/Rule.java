@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.authz;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.GoQuote;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.PolicyRule;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,40 +31,19 @@ public record Rule(
     return new Rule(verbs, List.of(), List.of(), List.of(), urls);
   }
 
-  public static Rule of(JsonNode rule) {
-    return new Rule(texts(rule, "verbs"), texts(rule, "apiGroups"), texts(rule, "resources"),
-        texts(rule, "resourceNames"), texts(rule, "nonResourceURLs"));
+  public static Rule of(PolicyRule rule) {
+    return new Rule(rule.verbs(), rule.apiGroups(), rule.resources(), rule.resourceNames(), rule.nonResourceURLs());
   }
 
   /** The rules of a role. */
-  public static List<Rule> all(JsonNode role) {
-    var rules = new ArrayList<Rule>();
-    role.path("rules").forEach(rule -> rules.add(of(rule)));
-    return List.copyOf(rules);
-  }
-
-  private static List<String> texts(JsonNode node, String field) {
-    var texts = new ArrayList<String>();
-    node.path(field).forEach(text -> texts.add(text.asText()));
-    return texts;
+  public static List<Rule> all(ClusterRole role) {
+    return role.rules().stream().map(Rule::of).toList();
   }
 
   /** As in a role; fields in Go's order. */
-  ObjectNode toJson() {
-    var rule = JsonNodeFactory.instance.objectNode();
-    put(rule, "verbs", verbs);
-    put(rule, "apiGroups", groups);
-    put(rule, "resources", resources);
-    put(rule, "resourceNames", names);
-    put(rule, "nonResourceURLs", urls);
-    return rule;
-  }
-
-  private static void put(ObjectNode rule, String field, List<String> texts) {
-    if (!texts.isEmpty()) {
-      var values = rule.putArray(field);
-      texts.forEach(values::add);
-    }
+  PolicyRule toPolicyRule() {
+    return PolicyRule.empty().setVerbs(verbs).setApiGroups(groups).setResources(resources).setResourceNames(names)
+        .setNonResourceURLs(urls).omitEmpty();
   }
 
   public boolean allows(Attributes attributes) {

@@ -1,9 +1,10 @@
 package dev.keelson.orchestrator.bootstrap;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Maintains the ConfigMap {@code extension-apiserver-authentication}, which tells aggregated servers which certificates
@@ -48,26 +49,26 @@ public final class AuthenticationFacts {
 
   /** Says false when another server was faster. */
   private boolean write() {
-    var there = objects.find("", "configmaps", NAMESPACE, NAME);
+    var there = objects.find(ConfigMap.TYPE, NAMESPACE, NAME);
     if (there.isEmpty()) {
-      var made = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
-      made.putObject("metadata").put("namespace", NAMESPACE).put("name", NAME);
-      fill(made.putObject("data"), "");
-      return objects.create("", "configmaps", made);
+      var made = ConfigMap.create();
+      made.editMetadata().setNamespace(NAMESPACE).setName(NAME);
+      fill(made.editData(), "");
+      return objects.create(ConfigMap.TYPE, made);
     }
-    var data = there.get().withObjectProperty("data");
-    var before = data.deepCopy();
-    fill(data, data.path(PROXIES).asText(""));
-    return data.equals(before) || objects.replace("", "configmaps", there.get());
+    var data = there.get().editData();
+    var before = Map.copyOf(data);
+    fill(data, data.getOrZero(PROXIES));
+    return data.equals(before) || objects.replace(ConfigMap.TYPE, there.get());
   }
 
-  private void fill(ObjectNode data, String known) {
-    data.put(CLIENTS, clientAuthorities)
-        .put("requestheader-allowed-names", list(headers.proxies()))
-        .put(PROXIES, known.contains(proxyAuthority) ? known : known + proxyAuthority)
-        .put("requestheader-extra-headers-prefix", list(headers.extraPrefixes()))
-        .put("requestheader-group-headers", list(headers.groups()))
-        .put("requestheader-username-headers", list(headers.users()));
+  private void fill(Map<String, String> data, String known) {
+    data.put(CLIENTS, clientAuthorities);
+    data.put("requestheader-allowed-names", list(headers.proxies()));
+    data.put(PROXIES, known.contains(proxyAuthority) ? known : known + proxyAuthority);
+    data.put("requestheader-extra-headers-prefix", list(headers.extraPrefixes()));
+    data.put("requestheader-group-headers", list(headers.groups()));
+    data.put("requestheader-username-headers", list(headers.users()));
     if (!headers.uids().isEmpty()) {
       data.put("requestheader-uid-headers", list(headers.uids()));
     }

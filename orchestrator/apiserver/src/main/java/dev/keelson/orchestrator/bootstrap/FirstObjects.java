@@ -2,13 +2,24 @@ package dev.keelson.orchestrator.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.core.v1.IPFamilyPolicy;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceAffinity;
+import dev.keelson.orchestrator.types.core.v1.ServiceInternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfigurationSpec;
+import dev.keelson.orchestrator.value.IntOrString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +73,7 @@ public final class FirstObjects {
   private int ensureListed() {
     int made = 0;
     for (var each : read()) {
-      made += ensure(each.path("group").asText(), each.path("plural").asText(), each.path("object"));
+      made += ensure(each.path("group").asText(), each.path("plural").asText(), ApiObject.of(each.path("object")));
     }
     return made;
   }
@@ -77,37 +88,37 @@ public final class FirstObjects {
     return ensure("", "services", dns(address));
   }
 
-  private int ensure(String group, String plural, JsonNode desired) {
-    var object = desired.<ObjectNode>deepCopy();
-    var metadata = object.path("metadata");
-    var there = objects.find(group, plural, metadata.path("namespace").asText(""), metadata.path("name").asText());
-    if (there.isPresent() && metadata.path("annotations").has(AUTO_UPDATE)) {
-      updateSpec(group, plural, there.get(), object.withObjectProperty("spec"));
+  private int ensure(String group, String plural, ApiObject desired) {
+    var there = objects.find(group, plural, desired.namespace(), desired.name());
+    if (there.isPresent() && desired.metadata().annotations().containsKey(AUTO_UPDATE)) {
+      // This serves FlowSchemas too: the spec is replaced as a whole, and theirs is never exempt.
+      updateSpec(group, plural, PriorityLevelConfiguration.of(there.get()),
+          PriorityLevelConfiguration.of(desired.json()).editSpec());
     }
-    return there.isEmpty() && objects.create(group, plural, object) ? 1 : 0;
+    return there.isEmpty() && objects.create(group, plural, desired.tree()) ? 1 : 0;
   }
 
   /** As in kube-apiserver, administrators may take over suggested objects, and set the shares of the exempt level. */
-  private void updateSpec(String group, String plural, ObjectNode stored, ObjectNode spec) {
-    var metadata = stored.path("metadata");
-    var annotation = metadata.path("annotations").path(AUTO_UPDATE);
-    boolean ours = FlowSchemas.isMandatory(metadata.path("name").asText())
-        || (annotation.isMissingNode() ? metadata.path("generation").asLong() == 1
-            : Boolean.parseBoolean(annotation.asText()));
-    if (spec.has("exempt") && stored.path("spec").has("exempt")) {
-      spec.set("exempt", stored.path("spec").path("exempt"));
+  private void updateSpec(
+      String group, String plural, PriorityLevelConfiguration stored, PriorityLevelConfigurationSpec spec) {
+    var metadata = stored.metadata();
+    boolean ours = FlowSchemas.isMandatory(stored.name())
+        || metadata.annotations().find(AUTO_UPDATE).map(Boolean::parseBoolean).orElse(metadata.generation() == 1);
+    if (spec.hasExempt() && stored.spec().hasExempt()) {
+      spec.setExempt(stored.spec().exempt());
     }
-    if (ours && !spec.equals(stored.path("spec"))) {
-      var _ = objects.replace(group, plural, stored.deepCopy().set("spec", spec));
+    if (ours && !spec.equals(stored.spec())) {
+      var _ = objects.replace(group, plural, stored.copy().setSpec(spec).tree());
     }
   }
 
   /** The service by which pods find the API; its endpoints are those of {@link ServerEndpoints}. */
-  private ObjectNode service() {
+  private Service service() {
     var service = service("default", "kubernetes", serviceAddress);
-    service.withObjectProperty("metadata").putObject("labels")
-        .put("component", "apiserver").put("provider", "kubernetes");
-    port(service, "https", 443, "TCP", securePort);
+    var labels = service.editMetadata().editLabels();
+    labels.put("component", "apiserver");
+    labels.put("provider", "kubernetes");
+    port(service, "https", 443, Protocol.TCP, securePort);
     return service;
   }
 
@@ -115,30 +126,29 @@ public final class FirstObjects {
    * Keeps the address at which every node answers names by itself. So there are no endpoints, and service proxies leave
    * the address alone, which they do where a service names another proxy.
    */
-  private static ObjectNode dns(String address) {
+  private static Service dns(String address) {
     var service = service("kube-system", "kube-dns", address);
-    service.withObjectProperty("metadata").putObject("labels")
-        .put("k8s-app", "kube-dns")
-        .put("service.kubernetes.io/service-proxy-name", "node-dns");
-    port(service, "dns", 53, "UDP", 53);
-    port(service, "dns-tcp", 53, "TCP", 53);
+    var labels = service.editMetadata().editLabels();
+    labels.put("k8s-app", "kube-dns");
+    labels.put("service.kubernetes.io/service-proxy-name", "node-dns");
+    port(service, "dns", 53, Protocol.UDP, 53);
+    port(service, "dns-tcp", 53, Protocol.TCP, 53);
     return service;
   }
 
-  private static ObjectNode service(String namespace, String name, String address) {
-    var service = JsonNodeFactory.instance.objectNode();
-    service.put("apiVersion", "v1").put("kind", "Service");
-    service.putObject("metadata").put("name", name).put("namespace", namespace);
-    var spec = service.putObject("spec").put("type", "ClusterIP").put("clusterIP", address);
-    spec.putArray("clusterIPs").add(address);
-    spec.putArray("ipFamilies").add(address.indexOf(':') < 0 ? "IPv4" : "IPv6");
-    spec.put("ipFamilyPolicy", "SingleStack").put("internalTrafficPolicy", "Cluster").put("sessionAffinity", "None");
+  private static Service service(String namespace, String name, String address) {
+    var service = Service.create();
+    service.editMetadata().setName(name).setNamespace(namespace);
+    service.editSpec().setType(ServiceType.CLUSTER_IP).setClusterIP(address).setClusterIPs(List.of(address))
+        .setIpFamilies(List.of(address.indexOf(':') < 0 ? IPFamily.IPV4 : IPFamily.IPV6))
+        .setIpFamilyPolicy(IPFamilyPolicy.SINGLE_STACK).setInternalTrafficPolicy(ServiceInternalTrafficPolicy.CLUSTER)
+        .setSessionAffinity(ServiceAffinity.NONE);
     return service;
   }
 
-  private static void port(ObjectNode service, String name, int port, String protocol, int target) {
-    service.withObjectProperty("spec").withArrayProperty("ports").addObject()
-        .put("name", name).put("port", port).put("protocol", protocol).put("targetPort", target);
+  private static void port(Service service, String name, int port, Protocol protocol, int target) {
+    service.editSpec().editPorts().add(
+        ServicePort.empty().setName(name).setPort(port).setProtocol(protocol).setTargetPort(IntOrString.of(target)));
   }
 
   private static JsonNode read() {

@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.bootstrap;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.RootCertificates;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 
 /**
  * Creates what pods need in every namespace: the service account {@code default}, and the CA certificate of the API.
@@ -25,22 +27,16 @@ public final class NamespaceNeeds {
 
   /** Makes what is missing in a namespace that exists. */
   public void ensureDefaultAccount(String namespace) {
-    ensure("serviceaccounts", account(namespace));
-    ensure("configmaps", RootCertificates.of(namespace, authority));
+    var account = ServiceAccount.create();
+    account.editMetadata().setNamespace(namespace).setName("default");
+    ensure(ServiceAccount.TYPE, account);
+    ensure(ConfigMap.TYPE, RootCertificates.configMap(namespace, authority));
   }
 
-  private void ensure(String plural, ObjectNode object) {
-    var metadata = object.path("metadata");
-    var name = metadata.path("name").asText();
-    if (objects.find("", plural, metadata.path("namespace").asText(), name).isEmpty()) {
+  private <T extends ApiObject> void ensure(ObjectType<T> type, T object) {
+    if (objects.find(type, object.namespace(), object.name()).isEmpty()) {
       // That another server made it meanwhile is as good.
-      objects.create("", plural, object);
+      objects.create(type, object);
     }
-  }
-
-  private static ObjectNode account(String namespace) {
-    var account = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "ServiceAccount");
-    account.putObject("metadata").put("namespace", namespace).put("name", "default");
-    return account;
   }
 }

@@ -1,8 +1,19 @@
 package dev.keelson.orchestrator.bootstrap;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
+import dev.keelson.orchestrator.types.core.v1.EndpointPort;
+import dev.keelson.orchestrator.types.core.v1.EndpointSubset;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.discovery.v1.AddressType;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointConditions;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -62,58 +73,51 @@ public final class ServerEndpoints {
 
   private void write() {
     // The servers are read after each object. Otherwise one that has just left could be written back.
-    write("", "endpoints", endpoints -> endpoints(endpoints, new TreeSet<>(presence.present())));
-    write("discovery.k8s.io", "endpointslices", slice -> slice(slice, new TreeSet<>(presence.present())));
+    write(Endpoints.TYPE, endpoints -> endpoints(endpoints, new TreeSet<>(presence.present())));
+    write(EndpointSlice.TYPE, slice -> slice(slice, new TreeSet<>(presence.present())));
   }
 
-  private void write(String group, String plural, UnaryOperator<ObjectNode> fill) {
+  private <T extends ApiObject> void write(ObjectType<T> type, UnaryOperator<T> fill) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      var stored = objects.find(group, plural, "default", "kubernetes");
+      var stored = objects.find(type, "default", "kubernetes");
       if (stored.isEmpty()) {
-        if (objects.create(group, plural, fill.apply(JsonNodeFactory.instance.objectNode()))) {
+        if (objects.create(type, fill.apply(type.create()))) {
           return;
         }
         continue;
       }
-      var desired = fill.apply(stored.get().deepCopy());
-      if (desired.equals(stored.get()) || objects.replace(group, plural, desired)) {
+      var desired = fill.apply(type.view(stored.get().tree().deepCopy()));
+      if (desired.equals(stored.get()) || objects.replace(type, desired)) {
         return;
       }
     }
   }
 
-  private ObjectNode endpoints(ObjectNode endpoints, SortedSet<String> addresses) {
-    endpoints.put("apiVersion", "v1").put("kind", "Endpoints");
-    name(endpoints).put("endpointslice.kubernetes.io/skip-mirror", "true");
-    endpoints.remove("subsets");
+  private Endpoints endpoints(Endpoints endpoints, SortedSet<String> addresses) {
+    name(endpoints).editLabels().put("endpointslice.kubernetes.io/skip-mirror", "true");
+    endpoints.removeSubsets();
     if (!addresses.isEmpty()) {
-      var subset = endpoints.putArray("subsets").addObject();
-      var array = subset.putArray("addresses");
-      addresses.forEach(each -> array.addObject().put("ip", each));
-      port(subset);
+      endpoints.editSubsets().add(EndpointSubset.empty()
+          .setAddresses(addresses.stream().map(each -> EndpointAddress.empty().setIp(each)).toList())
+          .setPorts(List.of(port())));
     }
     return endpoints;
   }
 
-  private ObjectNode slice(ObjectNode slice, SortedSet<String> addresses) {
-    slice.put("apiVersion", "discovery.k8s.io/v1").put("kind", "EndpointSlice").put("addressType", "IPv4");
-    name(slice).put("kubernetes.io/service-name", "kubernetes");
-    var endpoints = slice.putArray("endpoints");
-    for (var each : addresses) {
-      var endpoint = endpoints.addObject();
-      endpoint.putArray("addresses").add(each);
-      endpoint.putObject("conditions").put("ready", true);
-    }
-    port(slice);
-    return slice;
+  private EndpointSlice slice(EndpointSlice slice, SortedSet<String> addresses) {
+    slice.setAddressType(AddressType.IPV4);
+    name(slice).editLabels().put("kubernetes.io/service-name", "kubernetes");
+    slice.setEndpoints(addresses.stream().map(each -> Endpoint.empty().setAddresses(List.of(each))
+        .setConditions(EndpointConditions.empty().setReady(true))).toList());
+    // The ports of both groups have the same fields, and their views have the same name.
+    return slice.setPorts(List.of(dev.keelson.orchestrator.types.discovery.v1.EndpointPort.of(port().json())));
   }
 
-  private static ObjectNode name(ObjectNode object) {
-    var metadata = object.withObjectProperty("metadata").put("name", "kubernetes").put("namespace", "default");
-    return metadata.withObjectProperty("labels");
+  private static ObjectMeta name(ApiObject object) {
+    return object.editMetadata().setName("kubernetes").setNamespace("default");
   }
 
-  private void port(ObjectNode owner) {
-    owner.putArray("ports").addObject().put("name", "https").put("port", securePort).put("protocol", "TCP");
+  private EndpointPort port() {
+    return EndpointPort.empty().setName("https").setPort(securePort).setProtocol(Protocol.TCP);
   }
 }

@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.bootstrap;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -35,18 +34,18 @@ public final class TokenTracking {
 
   /** Creates the ConfigMap, unless it exists. */
   public void ensure() {
-    if (objects.find("", "configmaps", NAMESPACE, NAME).isEmpty()) {
-      var map = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
-      map.putObject("metadata").put("namespace", NAMESPACE).put("name", NAME);
-      map.putObject("data").put("since", today().toString());
-      var _ = objects.create("", "configmaps", map);
+    if (objects.find(ConfigMap.TYPE, NAMESPACE, NAME).isEmpty()) {
+      var map = ConfigMap.create();
+      map.editMetadata().setNamespace(NAMESPACE).setName(NAME);
+      map.editData().put("since", today().toString());
+      var _ = objects.create(ConfigMap.TYPE, map);
     }
   }
 
   /** Does not fail, because the request that has the token must go on. */
-  public void used(ObjectNode secret) {
+  public void used(Secret secret) {
     var today = today();
-    var recorded = secret.path("metadata").path("labels").path(LAST_USED).asText();
+    var recorded = secret.label(LAST_USED);
     // Another server's clock may be past midnight already.
     if (recorded.equals(today.toString()) || recorded.equals(today.plusDays(1).toString())) {
       return;
@@ -54,25 +53,25 @@ public final class TokenTracking {
     if (attempts.size() >= ATTEMPTS_MAX) {
       attempts.clear();
     }
-    var attempt = Metadata.uid(secret) + "/" + today;
+    var attempt = secret.uid() + "/" + today;
     try {
       if (attempts.add(attempt) && !label(secret, today)) {
         attempts.remove(attempt);
       }
     } catch (RuntimeException failed) {
-      LOG.warn("Failed to record the last use of the token in Secret {}/{}: {}", Metadata.namespace(secret),
-          Metadata.name(secret), failed.getMessage());
+      LOG.warn("Failed to record the last use of the token in Secret {}/{}: {}", secret.namespace(),
+          secret.name(), failed.getMessage());
     }
   }
 
   /** Returns false if another write to the Secret came between. */
-  private boolean label(ObjectNode secret, LocalDate day) {
-    var stored = objects.find("", "secrets", Metadata.namespace(secret), Metadata.name(secret));
-    if (stored.isEmpty() || !Metadata.uid(stored.get()).equals(Metadata.uid(secret))) {
+  private boolean label(Secret secret, LocalDate day) {
+    var stored = objects.find(Secret.TYPE, secret.namespace(), secret.name());
+    if (stored.isEmpty() || !stored.get().uid().equals(secret.uid())) {
       return true;
     }
-    stored.get().withObjectProperty("metadata").withObjectProperty("labels").put(LAST_USED, day.toString());
-    return objects.replace("", "secrets", stored.get());
+    stored.get().editMetadata().editLabels().put(LAST_USED, day.toString());
+    return objects.replace(Secret.TYPE, stored.get());
   }
 
   private LocalDate today() {

@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.call;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.meta.v1.ListMeta;
+import dev.keelson.orchestrator.types.meta.v1.Status;
+import dev.keelson.orchestrator.types.meta.v1.StatusCause;
+import dev.keelson.orchestrator.types.meta.v1.StatusDetails;
 import java.util.List;
 
 /** Writes a metav1.Status as JSON, with the fields in Go's order. */
@@ -13,55 +16,38 @@ public final class StatusJson {
   private StatusJson() {}
 
   public static ObjectNode of(Refusal refusal) {
-    var status = head("Failure").put("message", refusal.text());
-    put(status, "reason", refusal.reason().text());
-    put((ObjectNode) status.path("metadata"), "continue", refusal.continueToken());
-    refusal.details().ifPresent(details -> write(status.putObject("details"), details));
-    return status.put("code", refusal.code());
+    var status = head("Failure").setMessage(refusal.text());
+    if (!refusal.reason().text().isEmpty()) {
+      status.setReason(refusal.reason().text());
+    }
+    status.metadata().setContinue(refusal.continueToken()).omitEmpty();
+    refusal.details().map(StatusJson::details).ifPresent(status::setDetails);
+    return status.setCode(refusal.code()).tree();
   }
 
   /** A deletion that has taken place. */
   public static ObjectNode deleted(Resource resource, String name, String uid) {
-    var status = head("Success");
-    write(status.putObject("details"), new Details(name, resource.group(), resource.plural(), uid,
-        List.of(), 0));
-    return status;
+    return head("Success")
+        .setDetails(details(new Details(name, resource.group(), resource.plural(), uid, List.of(), 0))).tree();
   }
 
   /** A subresource that has no object of its own to show, such as a binding. */
   public static ObjectNode created() {
-    return head("Success").put("code", 201);
+    return head("Success").setCode(201).tree();
   }
 
-  private static ObjectNode head(String outcome) {
-    var status = JsonNodeFactory.instance.objectNode().put("kind", "Status").put("apiVersion", "v1");
-    status.putObject("metadata");
-    return status.put("status", outcome);
+  private static Status head(String outcome) {
+    return Status.empty().setKind("Status").setApiVersion("v1").setMetadata(ListMeta.empty()).setStatus(outcome);
   }
 
-  private static void write(ObjectNode node, Details details) {
-    put(node, "name", details.name());
-    put(node, "group", details.group());
-    put(node, "kind", details.kind());
-    put(node, "uid", details.uid());
-    if (!details.causes().isEmpty()) {
-      var causes = node.putArray("causes");
-      details.causes().forEach(cause -> write(causes.addObject(), cause));
-    }
-    if (details.retryAfterSeconds() > 0) {
-      node.put("retryAfterSeconds", details.retryAfterSeconds());
-    }
+  private static StatusDetails details(Details details) {
+    return StatusDetails.empty().setName(details.name()).setGroup(details.group()).setKind(details.kind())
+        .setUid(details.uid()).setCauses(details.causes().stream().map(StatusJson::cause).toList())
+        .setRetryAfterSeconds(Math.max(0, details.retryAfterSeconds())).omitEmpty();
   }
 
-  private static void write(ObjectNode node, Cause cause) {
-    put(node, "reason", cause.reason());
-    put(node, "message", cause.message());
-    put(node, "field", cause.field());
-  }
-
-  private static void put(ObjectNode node, String name, String text) {
-    if (!text.isEmpty()) {
-      node.put(name, text);
-    }
+  private static StatusCause cause(Cause cause) {
+    return StatusCause.empty().setReason(cause.reason()).setMessage(cause.message()).setField(cause.field())
+        .omitEmpty();
   }
 }

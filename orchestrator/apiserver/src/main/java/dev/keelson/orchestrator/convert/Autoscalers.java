@@ -4,7 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.autoscaling.v1.HorizontalPodAutoscalerSpec;
+import dev.keelson.orchestrator.types.autoscaling.v1.HorizontalPodAutoscalerStatus;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricSpec;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricStatus;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Converts HorizontalPodAutoscalers: autoscaling/v1 has only one metric, the CPU; the rest of v2 is in annotations
@@ -21,121 +30,112 @@ final class Autoscalers {
   private Autoscalers() {}
 
   static ObjectNode toV2(ObjectNode object) {
-    var spec = object.withObjectProperty("spec");
-    var metrics = spec.arrayNode();
-    var target = spec.remove("targetCPUUtilizationPercentage");
-    if (target != null) {
-      metrics.add(cpu(spec).set("resource", cpuTarget(spec, target)));
-    }
-    fromAnnotation(object, METRICS).forEach(metrics::add);
+    var autoscaler = HorizontalPodAutoscaler.of(object);
+    var spec = autoscaler.editSpec();
+    var v1 = HorizontalPodAutoscalerSpec.of(spec.json());
+    var metrics = new ArrayList<MetricSpec>();
+    v1.targetCPUUtilizationPercentage().ifPresent(percent -> {
+      var cpu = MetricSpec.empty().setType("Resource");
+      cpu.editResource().setName("cpu").editTarget().setType("Utilization").setAverageUtilization(percent);
+      metrics.add(cpu);
+    });
+    v1.removeTargetCPUUtilizationPercentage();
+    fromAnnotation(autoscaler, METRICS).forEach(metric -> metrics.add(MetricSpec.of(metric)));
     if (!metrics.isEmpty()) {
-      spec.set("metrics", metrics);
+      spec.setMetrics(metrics);
     }
-    Fields.put(spec, "behavior", fromAnnotation(object, BEHAVIOR));
-    if (object.get("status") instanceof ObjectNode status) {
-      statusToV2(object, status);
+    Fields.put(spec.tree(), "behavior", fromAnnotation(autoscaler, BEHAVIOR));
+    if (autoscaler.hasStatus()) {
+      statusToV2(autoscaler);
     }
     return object;
   }
 
-  private static void statusToV2(ObjectNode object, ObjectNode status) {
-    var metrics = status.arrayNode();
-    var current = status.remove("currentCPUUtilizationPercentage");
+  private static void statusToV2(HorizontalPodAutoscaler autoscaler) {
+    var status = autoscaler.status();
+    var v1 = HorizontalPodAutoscalerStatus.of(status.json());
+    var metrics = status.setCurrentMetrics(List.of()).currentMetrics();
+    var current = v1.currentCPUUtilizationPercentage();
+    v1.removeCurrentCPUUtilizationPercentage();
     // The annotation has the same utilization, and the amounts too.
-    if (fromAnnotation(object, CURRENT_METRICS) instanceof ArrayNode all) {
-      all.forEach(metric -> metrics.add(MetricStatuses.toV2(metric)));
-    } else if (current != null) {
-      var resource = status.objectNode().put("name", "cpu");
-      resource.putObject("current").set("averageUtilization", current);
-      metrics.add(cpu(status).set("resource", resource));
+    if (fromAnnotation(autoscaler, CURRENT_METRICS) instanceof ArrayNode all) {
+      all.forEach(metric -> metrics.add(MetricStatus.of(MetricStatuses.toV2(metric))));
+    } else if (current.isPresent()) {
+      var cpu = MetricStatus.empty().setType("Resource");
+      cpu.editResource().setName("cpu").editCurrent().setAverageUtilization(current.getAsInt());
+      metrics.add(cpu);
     }
     // As decoding v2 leaves them, so that a write without a change is recognized.
-    status.set("currentMetrics", metrics.isEmpty() ? status.nullNode() : metrics);
-    if (status.path("currentReplicas").asInt() == 0) {
-      status.remove("currentReplicas");
+    if (metrics.isEmpty()) {
+      status.setNull("currentMetrics");
     }
-    Fields.put(status, "conditions", fromAnnotation(object, CONDITIONS));
+    if (status.currentReplicas() == 0) {
+      status.removeCurrentReplicas();
+    }
+    Fields.put(status.tree(), "conditions", fromAnnotation(autoscaler, CONDITIONS));
   }
 
   static ObjectNode fromV2(ObjectNode object) {
-    var spec = object.withObjectProperty("spec");
-    if (spec.remove("metrics") instanceof ArrayNode metrics) {
-      var rest = spec.arrayNode();
-      for (var metric : metrics) {
-        var utilization = metric.path("resource").path("target").path("averageUtilization");
-        boolean first = !spec.has("targetCPUUtilizationPercentage");
-        if (first && isCpu(metric) && utilization.isNumber()) {
-          spec.set("targetCPUUtilizationPercentage", utilization);
-        } else {
-          rest.add(metric);
-        }
+    var autoscaler = HorizontalPodAutoscaler.of(object);
+    var spec = autoscaler.editSpec();
+    var v1 = HorizontalPodAutoscalerSpec.of(spec.json());
+    var rest = object.arrayNode();
+    for (var metric : spec.metrics()) {
+      var utilization = metric.resource().target().averageUtilization();
+      boolean first = !v1.hasTargetCPUUtilizationPercentage();
+      if (first && isCpu(metric.type(), metric.resource().name()) && utilization.isPresent()) {
+        v1.setTargetCPUUtilizationPercentage(utilization.getAsInt());
+      } else {
+        rest.add(metric.json());
       }
-      toAnnotation(object, METRICS, rest);
     }
-    var behavior = spec.remove("behavior");
-    if (behavior != null) {
-      toAnnotation(object, BEHAVIOR, behavior);
-    }
-    if (object.get("status") instanceof ObjectNode status) {
-      statusFromV2(object, status);
+    toAnnotation(autoscaler, METRICS, rest);
+    toAnnotation(autoscaler, BEHAVIOR, spec.behavior().json());
+    spec.removeMetrics().removeBehavior();
+    if (autoscaler.hasStatus()) {
+      statusFromV2(autoscaler);
     }
     return object;
   }
 
-  private static void statusFromV2(ObjectNode object, ObjectNode status) {
-    status.put("currentReplicas", status.path("currentReplicas").asInt());
-    if (status.remove("currentMetrics") instanceof ArrayNode metrics) {
-      var all = status.arrayNode();
-      for (var metric : metrics) {
-        var utilization = metric.path("resource").path("current").path("averageUtilization");
-        if (isCpu(metric) && utilization.isNumber()) {
-          status.set("currentCPUUtilizationPercentage", utilization);
-        }
-        all.add(MetricStatuses.fromV2(metric));
+  private static void statusFromV2(HorizontalPodAutoscaler autoscaler) {
+    var status = autoscaler.status();
+    var v1 = HorizontalPodAutoscalerStatus.of(status.json()).setCurrentReplicas(status.currentReplicas());
+    var all = JSON.createArrayNode();
+    for (var metric : status.currentMetrics()) {
+      if (isCpu(metric.type(), metric.resource().name())) {
+        metric.resource().current().averageUtilization().ifPresent(v1::setCurrentCPUUtilizationPercentage);
       }
-      toAnnotation(object, CURRENT_METRICS, all);
+      all.add(MetricStatuses.fromV2(metric.json()));
     }
-    var conditions = status.remove("conditions");
-    if (conditions != null) {
-      toAnnotation(object, CONDITIONS, conditions);
-    }
+    toAnnotation(autoscaler, CURRENT_METRICS, all);
+    toAnnotation(autoscaler, CONDITIONS, status.conditions().json());
+    status.removeCurrentMetrics().removeConditions();
   }
 
-  private static boolean isCpu(JsonNode metric) {
-    return metric.path("type").asText().equals("Resource")
-        && metric.path("resource").path("name").asText().equals("cpu");
-  }
-
-  private static ObjectNode cpu(ObjectNode factory) {
-    return factory.objectNode().put("type", "Resource");
-  }
-
-  private static ObjectNode cpuTarget(ObjectNode factory, JsonNode percent) {
-    var resource = factory.objectNode().put("name", "cpu");
-    resource.putObject("target").put("type", "Utilization").set("averageUtilization", percent);
-    return resource;
+  private static boolean isCpu(String type, String resource) {
+    return type.equals("Resource") && resource.equals("cpu");
   }
 
   /** Takes an annotation off; what is not JSON is dropped, as upstream drops it. */
-  private static JsonNode fromAnnotation(ObjectNode object, String name) {
-    var missing = object.path("metadata").path("annotations").path(name);
-    if (object.path("metadata").path("annotations") instanceof ObjectNode annotations && !missing.isMissingNode()) {
-      annotations.remove(name);
-      if (annotations.isEmpty()) {
-        object.withObjectProperty("metadata").remove("annotations");
-      }
-      try {
-        return JSON.readTree(missing.asText());
-      } catch (JsonProcessingException _) {
-        return object.missingNode();
-      }
+  private static JsonNode fromAnnotation(ApiObject object, String name) {
+    var text = object.metadata().annotations().remove(name);
+    if (text == null) {
+      return MissingNode.getInstance();
     }
-    return object.missingNode();
+    if (object.metadata().annotations().isEmpty()) {
+      object.metadata().removeAnnotations();
+    }
+    try {
+      return JSON.readTree(text);
+    } catch (JsonProcessingException _) {
+      return MissingNode.getInstance();
+    }
   }
 
-  private static void toAnnotation(ObjectNode object, String name, JsonNode value) {
+  private static void toAnnotation(ApiObject object, String name, JsonNode value) {
     if (!value.isEmpty()) {
-      object.withObjectProperty("metadata").withObjectProperty("annotations").put(name, value.toString());
+      object.editMetadata().editAnnotations().put(name, value.toString());
     }
   }
 }

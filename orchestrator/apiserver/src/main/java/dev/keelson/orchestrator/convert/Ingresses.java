@@ -1,20 +1,33 @@
 package dev.keelson.orchestrator.convert;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.networking.v1.HTTPIngressPath;
+import dev.keelson.orchestrator.types.networking.v1.Ingress;
+import dev.keelson.orchestrator.types.networking.v1.IngressBackend;
+import dev.keelson.orchestrator.types.networking.v1.IngressServiceBackend;
+import dev.keelson.orchestrator.types.networking.v1.IngressSpec;
+import dev.keelson.orchestrator.types.networking.v1.PathType;
+import dev.keelson.orchestrator.view.View;
+import java.util.stream.Stream;
 
 /** Converts ingresses: v1beta1 had two fields for a backend instead of a struct, and no path types. */
 final class Ingresses {
+  // v1beta1 has no views.
+  private static final String BACKEND = "backend";
+  private static final String SERVICE_NAME = "serviceName";
+  private static final String SERVICE_PORT = "servicePort";
+
   private Ingresses() {}
 
   static ObjectNode toV1(ObjectNode object) {
-    if (object.get("spec") instanceof ObjectNode spec) {
-      Fields.rename(spec, "backend", "defaultBackend");
-      backendToV1(spec.path("defaultBackend"));
-      forPaths(spec, path -> {
-        backendToV1(path.path("backend"));
-        if (!path.hasNonNull("pathType")) {
-          path.put("pathType", "ImplementationSpecific");
+    var spec = Ingress.of(object).spec();
+    if (spec.isPresent()) {
+      Fields.rename(spec.tree(), BACKEND, IngressSpec.DEFAULT_BACKEND_FIELD);
+      backendToV1(spec.defaultBackend());
+      paths(spec).forEach(path -> {
+        backendToV1(path.backend());
+        if (!path.hasPathType()) {
+          path.setPathType(PathType.IMPLEMENTATION_SPECIFIC);
         }
       });
     }
@@ -22,45 +35,41 @@ final class Ingresses {
   }
 
   static ObjectNode fromV1(ObjectNode object) {
-    if (object.get("spec") instanceof ObjectNode spec) {
-      Fields.rename(spec, "defaultBackend", "backend");
-      backendFromV1(spec.path("backend"));
-      forPaths(spec, path -> backendFromV1(path.path("backend")));
+    var spec = Ingress.of(object).spec();
+    if (spec.isPresent()) {
+      backendFromV1(spec.defaultBackend());
+      Fields.rename(spec.tree(), IngressSpec.DEFAULT_BACKEND_FIELD, BACKEND);
+      paths(spec).forEach(path -> backendFromV1(path.backend()));
     }
     return object;
   }
 
-  private interface OnPath {
-    void path(ObjectNode path);
+  private static Stream<HTTPIngressPath> paths(IngressSpec spec) {
+    return spec.rules().stream().flatMap(rule -> rule.http().paths().stream()).filter(View::isPresent);
   }
 
-  private static void forPaths(ObjectNode spec, OnPath action) {
-    for (var rule : spec.path("rules")) {
-      for (var path : rule.path("http").path("paths")) {
-        if (path instanceof ObjectNode node) {
-          action.path(node);
-        }
+  private static void backendToV1(IngressBackend backend) {
+    if (backend.json().has(SERVICE_NAME)) {
+      var service = IngressServiceBackend.empty().setName(backend.tree().remove(SERVICE_NAME).asText());
+      var port = backend.tree().remove(SERVICE_PORT);
+      if (port != null && port.isTextual()) {
+        service.editPort().setName(port.asText());
+      } else if (port != null) {
+        service.editPort().setNumber(port.asInt());
       }
+      backend.setService(service);
     }
   }
 
-  private static void backendToV1(JsonNode node) {
-    if (node instanceof ObjectNode backend && backend.has("serviceName")) {
-      var service = backend.objectNode();
-      service.set("name", backend.remove("serviceName"));
-      var port = backend.remove("servicePort");
-      if (port != null) {
-        service.putObject("port").set(port.isTextual() ? "name" : "number", port);
+  private static void backendFromV1(IngressBackend backend) {
+    var service = backend.service();
+    if (service.isPresent()) {
+      var old = backend.removeService().tree().put(SERVICE_NAME, service.name());
+      if (service.port().hasNumber()) {
+        old.put(SERVICE_PORT, service.port().number());
+      } else if (service.port().hasName()) {
+        old.put(SERVICE_PORT, service.port().name());
       }
-      backend.set("service", service);
-    }
-  }
-
-  private static void backendFromV1(JsonNode node) {
-    if (node instanceof ObjectNode backend && backend.remove("service") instanceof ObjectNode service) {
-      Fields.put(backend, "serviceName", service.path("name"));
-      var port = service.path("port");
-      Fields.put(backend, "servicePort", port.has("number") ? port.path("number") : port.path("name"));
     }
   }
 }

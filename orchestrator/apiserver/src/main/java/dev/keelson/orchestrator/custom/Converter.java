@@ -1,13 +1,17 @@
 package dev.keelson.orchestrator.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
+import dev.keelson.orchestrator.types.apiextensions.v1.ConversionReview;
+import dev.keelson.orchestrator.types.apiextensions.v1.WebhookConversion;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.webhook.Caller;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.time.Duration;
@@ -22,9 +26,8 @@ import java.util.stream.IntStream;
  */
 public final class Converter {
   private static final Duration LIMIT = Duration.ofSeconds(30);
-
   /** What such a server may change of metadata. */
-  private static final List<String> FREE = List.of("labels", "annotations");
+  private static final List<String> FREE = List.of(ObjectMeta.LABELS_FIELD, ObjectMeta.ANNOTATIONS_FIELD);
 
   private final Caller caller;
   private final Supplier<String> ids;
@@ -57,31 +60,31 @@ public final class Converter {
     if (others.isEmpty()) {
       return objects;
     }
-    var converted = ask(custom.conversion().path("webhook"), others, apiVersion).iterator();
+    var converted = ask(custom.conversion().webhook(), others, apiVersion).iterator();
     return objects.stream().map(object -> isIn(object, apiVersion) ? object : converted.next()).toList();
   }
 
   private static boolean isIn(ObjectNode object, String apiVersion) {
-    return object.path("apiVersion").asText().equals(apiVersion);
+    return ApiObject.of(object).apiVersion().equals(apiVersion);
   }
 
-  private List<ObjectNode> ask(JsonNode webhook, List<ObjectNode> objects, String apiVersion) {
-    var version = webhook.path("conversionReviewVersions").valueStream().map(JsonNode::asText)
+  private List<ObjectNode> ask(WebhookConversion webhook, List<ObjectNode> objects, String apiVersion) {
+    var version = webhook.conversionReviewVersions().stream()
         .filter(each -> each.equals("v1") || each.equals("v1beta1")).findFirst().orElse("v1");
-    var review = JsonNodeFactory.instance.objectNode()
-        .put("kind", "ConversionReview").put("apiVersion", "apiextensions.k8s.io/" + version);
-    var request = review.putObject("request").put("uid", ids.get()).put("desiredAPIVersion", apiVersion);
-    request.putArray("objects").addAll(objects);
+    var review = ConversionReview.empty().setKind("ConversionReview").setApiVersion("apiextensions.k8s.io/" + version);
+    review.editRequest().setUid(ids.get()).setDesiredAPIVersion(apiVersion).editObjects().addAll(objects);
+    var client = WebhookClientConfig.of(webhook.clientConfig().json()); // that of admission has the same fields
     try {
-      var response = caller.call(webhook.path("clientConfig"), review, LIMIT).path("response");
-      if (!response.path("result").path("status").asText().equals("Success")) {
-        throw new CallFailed(response.path("result").path("message").asText("no reason was given"));
+      var response = ConversionReview.of(caller.call(client, review.json(), LIMIT)).response();
+      var result = response.result();
+      if (!result.status().equals("Success")) {
+        throw new CallFailed(result.hasMessage() ? result.message() : "no reason was given");
       }
-      return checked(objects, response.path("convertedObjects"), apiVersion);
+      return checked(objects, response.convertedObjects().json(), apiVersion);
     } catch (CallFailed failed) {
+      var first = ApiObject.of(objects.getFirst());
       throw Refusals.internal("conversion webhook for %s, Kind=%s failed: %s".formatted(
-          objects.getFirst().path("apiVersion").asText(), objects.getFirst().path("kind").asText(),
-          failed.getMessage()));
+          first.apiVersion(), first.kind(), failed.getMessage()));
     }
   }
 

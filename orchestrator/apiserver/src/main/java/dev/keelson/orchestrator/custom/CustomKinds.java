@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.lang.ref.SoftReference;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
 
 /** Custom kinds, as their definitions describe them. */
 public final class CustomKinds implements Kinds {
-  private static final KindRules RULES = KindRules.NONE.withAnyFinalizers();
+  private static final KindRules<?> RULES = KindRules.NONE.withAnyFinalizers();
   private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
   /** Forgotten with the definition's version that they were made of, or when memory is short. */
@@ -67,7 +68,7 @@ public final class CustomKinds implements Kinds {
   public void prepareSubresource(
       Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {
     if (object.path("status").isNull() && !old.has("status")
-        && !custom(resource).schema().at("/properties/status/nullable").asBoolean()) {
+        && !custom(resource).schema().properties().getOrZero("status").nullable()) {
       object.remove("status");
     }
   }
@@ -89,9 +90,8 @@ public final class CustomKinds implements Kinds {
 
   @Override
   public void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {
-    var added = new TreeSet<String>();
-    object.at("/metadata/finalizers").forEach(name -> added.add(name.asText()));
-    old.at("/metadata/finalizers").forEach(name -> added.remove(name.asText()));
+    var added = new TreeSet<>(ApiObject.of(object).metadata().finalizers());
+    ApiObject.of(old).metadata().finalizers().forEach(added::remove);
     added.removeIf(name -> name.contains("/") || STANDARD_FINALIZERS.contains(name));
     added.forEach(name -> warnings.accept("metadata.finalizers: " + GoQuote.quote(name)
         + ": prefer a domain-qualified finalizer name" + (name.contains(".") ? " including a path (/)" : "")

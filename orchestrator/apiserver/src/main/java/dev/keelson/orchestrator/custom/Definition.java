@@ -1,8 +1,5 @@
 package dev.keelson.orchestrator.custom;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Names;
@@ -13,9 +10,13 @@ import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.resource.Verb;
 import dev.keelson.orchestrator.schema.CustomShapes;
 import dev.keelson.orchestrator.schema.Schema;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionNames;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,41 +31,35 @@ public final class Definition {
   private Definition() {}
 
   /** Whether its resources can be served, because no other definition has the same names. */
-  public static boolean isEstablished(JsonNode definition) {
-    return Conditions.isTrue(definition, "Established");
+  public static boolean isEstablished(CustomResourceDefinition definition) {
+    return definition.status().isTrue("Established");
   }
 
   /** A resource for each version, also those that are not served; the preferred version first. */
-  public static List<Resource> resources(ObjectNode definition, Schema schema) {
-    var versions = new ArrayList<JsonNode>();
-    definition.path("spec").path("versions").forEach(versions::add);
-    versions.sort((one, other) -> VersionOrder.PREFERRED.compare(
-        one.path("name").asText(), other.path("name").asText()));
-    return versions.stream().map(version -> resource(definition, version, schema)).toList();
+  public static List<Resource> resources(CustomResourceDefinition definition, Schema schema) {
+    return definition.spec().versions().stream()
+        .sorted(Comparator.comparing(CustomResourceDefinitionVersion::name, VersionOrder.PREFERRED))
+        .map(version -> resource(definition, version, schema)).toList();
   }
 
-  private static Resource resource(ObjectNode definition, JsonNode version, Schema schema) {
-    var spec = definition.path("spec");
-    var names = names(definition.path("status").path("acceptedNames"));
-    var groupVersion = new GroupVersion(spec.path("group").asText(), version.path("name").asText());
-    var custom = new Custom(version, spec.path("conversion"),
-        definition.path("status").path("acceptedNames").path("listKind").asText(), Metadata.isDeleting(definition));
+  private static Resource resource(
+      CustomResourceDefinition definition, CustomResourceDefinitionVersion version, Schema schema) {
+    var spec = definition.spec();
+    var names = names(definition.status().acceptedNames());
+    var groupVersion = new GroupVersion(spec.group(), version.name());
+    var custom = new Custom(version, spec.conversion(),
+        definition.status().acceptedNames().listKind(), definition.isDeleting());
     // Hundreds of definitions may be there for a few objects, and each can have thousands of fields.
     var form = new Remade<>(
-        () -> new CustomShapes(schema, groupVersion.toString()).kind(names.kind(), custom.schema()));
-    var place = new Place(spec.path("scope").asText().equals("Namespaced"),
-        groupVersion.group() + "/" + names.plural());
+        () -> new CustomShapes(schema, groupVersion.toString()).kind(names.kind(), custom.schema().json()));
+    var place = new Place(spec.scope().equals("Namespaced"), groupVersion.group() + "/" + names.plural());
     return new Resource(groupVersion, names, place, EnumSet.allOf(Verb.class),
-        version.path("subresources").properties().stream().map(entry -> entry.getKey()).sorted().toList(),
+        version.subresources().json().propertyStream().map(Map.Entry::getKey).sorted().toList(),
         Set.of(Trait.GENERATION, Trait.STRICT), form, Optional.of(custom));
   }
 
-  private static Names names(JsonNode names) {
-    return new Names(names.path("plural").asText(), names.path("singular").asText(), names.path("kind").asText(),
-        texts(names.path("shortNames")), texts(names.path("categories")));
-  }
-
-  static List<String> texts(JsonNode list) {
-    return list.valueStream().map(JsonNode::asText).toList();
+  private static Names names(CustomResourceDefinitionNames names) {
+    return new Names(names.plural(), names.singular(), names.kind(), List.copyOf(names.shortNames()),
+        List.copyOf(names.categories()));
   }
 }

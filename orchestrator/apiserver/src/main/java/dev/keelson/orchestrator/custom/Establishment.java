@@ -1,26 +1,41 @@
 package dev.keelson.orchestrator.custom;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.custom.Conditions.Condition;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionCondition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionNames;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /**
  * Decides which names a definition gets, and whether its resources are served (apiextensions' naming and establishing
  * controllers). A name is available unless another definition of the group has it.
  */
 public final class Establishment {
-  private final ObjectNode definition;
+  private final CustomResourceDefinition definition;
   private final Set<String> resources = new LinkedHashSet<>();
   private final Set<String> kinds = new LinkedHashSet<>();
   private Optional<Condition> conflict = Optional.empty();
 
-  private Establishment(ObjectNode definition) {
+  /** A condition to write. Its time changes only when its status does. */
+  private record Condition(String type, boolean isTrue, String reason, String message) {
+    void write(CustomResourceDefinition definition, String now) {
+      var conditions = definition.editStatus().editConditions();
+      var condition = conditions.find(type).orElseGet(CustomResourceDefinitionCondition::empty);
+      if (condition.isEmpty()) {
+        conditions.add(condition);
+      }
+      var status = isTrue ? "True" : "False";
+      var since = condition.status().equals(status) && condition.hasLastTransitionTime()
+          ? condition.lastTransitionTimeText() : now;
+      condition.setType(type).setStatus(status).setLastTransitionTimeText(since).setReason(reason).setMessage(message);
+    }
+  }
+
+  private Establishment(CustomResourceDefinition definition) {
     this.definition = definition;
   }
 
@@ -29,35 +44,35 @@ public final class Establishment {
    *
    * @param all definitions, this one among them or not
    */
-  public static ObjectNode of(ObjectNode definition, Collection<ObjectNode> all, String now) {
-    var establishment = new Establishment(definition.deepCopy());
+  public static CustomResourceDefinition of(
+      CustomResourceDefinition definition, Collection<CustomResourceDefinition> all, String now) {
+    var establishment = new Establishment(definition.copy());
     all.stream().filter(establishment::isRival).forEach(establishment::reserve);
     return establishment.decided(now);
   }
 
-  private boolean isRival(ObjectNode other) {
-    return !Metadata.name(other).equals(Metadata.name(definition))
-        && other.path("spec").path("group").equals(definition.path("spec").path("group"));
+  private boolean isRival(CustomResourceDefinition other) {
+    return !other.name().equals(definition.name()) && other.spec().group().equals(definition.spec().group());
   }
 
-  private void reserve(ObjectNode other) {
-    var names = other.path("status").path("acceptedNames");
-    resources.add(names.path("plural").asText());
-    resources.add(names.path("singular").asText());
-    resources.addAll(Definition.texts(names.path("shortNames")));
-    kinds.add(names.path("kind").asText());
-    kinds.add(names.path("listKind").asText());
+  private void reserve(CustomResourceDefinition other) {
+    var names = other.status().acceptedNames();
+    resources.add(names.plural());
+    resources.add(names.singular());
+    resources.addAll(names.shortNames());
+    kinds.add(names.kind());
+    kinds.add(names.listKind());
   }
 
-  private ObjectNode decided(String now) {
-    var wanted = definition.path("spec").path("names");
-    var accepted = definition.withObjectProperty("status").withObjectProperty("acceptedNames");
-    accept(wanted, accepted, "plural", "PluralConflict", resources::contains);
-    accept(wanted, accepted, "singular", "SingularConflict", resources::contains);
-    acceptShortNames(wanted, accepted);
-    accept(wanted, accepted, "kind", "KindConflict", kinds::contains);
-    accept(wanted, accepted, "listKind", "ListKindConflict", kinds::contains);
-    take(wanted, accepted, "categories");
+  private CustomResourceDefinition decided(String now) {
+    var wanted = definition.spec().names();
+    var accepted = definition.editStatus().editAcceptedNames();
+    accept(wanted.plural(), resources, "PluralConflict", accepted::setPlural);
+    accept(wanted.singular(), resources, "SingularConflict", accepted::setSingular);
+    acceptShortNames(wanted.shortNames(), accepted);
+    accept(wanted.kind(), kinds, "KindConflict", accepted::setKind);
+    accept(wanted.listKind(), kinds, "ListKindConflict", accepted::setListKind);
+    accepted.setCategories(wanted.categories()).omitEmpty();
     conflict.orElse(new Condition("NamesAccepted", true, "NoConflicts", "no conflicts found")).write(definition, now);
     if (!Definition.isEstablished(definition)) {
       (conflict.isEmpty()
@@ -67,19 +82,18 @@ public final class Establishment {
     return definition;
   }
 
-  private void accept(JsonNode wanted, ObjectNode accepted, String field, String reason, Predicate<String> taken) {
-    var name = wanted.path(field).asText();
-    if (taken.test(name)) {
+  private void accept(String name, Set<String> taken, String reason, Consumer<String> setter) {
+    if (taken.contains(name)) {
       refuse(reason, name);
     } else {
-      take(wanted, accepted, field);
+      setter.accept(name);
     }
   }
 
-  private void acceptShortNames(JsonNode wanted, ObjectNode accepted) {
-    var taken = Definition.texts(wanted.path("shortNames")).stream().filter(resources::contains).toList();
+  private void acceptShortNames(List<String> wanted, CustomResourceDefinitionNames accepted) {
+    var taken = wanted.stream().filter(resources::contains).toList();
     if (taken.isEmpty()) {
-      take(wanted, accepted, "shortNames");
+      accepted.setShortNames(wanted);
     } else {
       taken.forEach(name -> refuse("ShortNamesConflict", name));
     }
@@ -87,14 +101,5 @@ public final class Establishment {
 
   private void refuse(String reason, String name) {
     conflict = Optional.of(new Condition("NamesAccepted", false, reason, "\"" + name + "\" is already in use"));
-  }
-
-  private static void take(JsonNode from, ObjectNode to, String field) {
-    var value = from.path(field);
-    if (value.isMissingNode() || (value.isArray() && value.isEmpty())) {
-      to.remove(field);
-    } else {
-      to.set(field, value.deepCopy());
-    }
   }
 }

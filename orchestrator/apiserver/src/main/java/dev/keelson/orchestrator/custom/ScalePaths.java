@@ -2,22 +2,22 @@ package dev.keelson.orchestrator.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceSubresourceScale;
 import java.util.List;
 
 /** The paths of the scale's values in a custom resource, such as {@code .spec.replicas}. */
 public final class ScalePaths {
-  private final JsonNode scale;
+  private final CustomResourceSubresourceScale scale;
 
-  /** @param scale CustomResourceSubresourceScale */
-  public ScalePaths(JsonNode scale) {
+  public ScalePaths(CustomResourceSubresourceScale scale) {
     this.scale = scale;
   }
 
-  private static List<String> steps(JsonNode path) {
-    return List.of(path.asText().replaceFirst("^\\.", "").split("\\.", -1));
+  private static List<String> steps(String path) {
+    return List.of(path.replaceFirst("^\\.", "").split("\\.", -1));
   }
 
-  private static JsonNode at(JsonNode object, JsonNode path) {
+  private static JsonNode at(JsonNode object, String path) {
     var value = object;
     for (var step : steps(path)) {
       value = value.path(step);
@@ -25,22 +25,21 @@ public final class ScalePaths {
     return value;
   }
 
-  /** As the built-in kinds have them, so that what reads those reads this. */
-  public ObjectNode view(ObjectNode object) {
-    var view = object.objectNode();
-    view.set("metadata", object.path("metadata"));
-    view.putObject("spec").put("replicas", at(object, scale.path("specReplicasPath")).asLong(0));
-    view.putObject("status").put("replicas", at(object, scale.path("statusReplicasPath")).asLong(0));
-    return view;
+  public long desired(ObjectNode object) {
+    return at(object, scale.specReplicasPath()).asLong();
+  }
+
+  public long current(ObjectNode object) {
+    return at(object, scale.statusReplicasPath()).asLong();
   }
 
   /** Empty when there is none. */
   public String selector(ObjectNode object) {
-    return scale.hasNonNull("labelSelectorPath") ? at(object, scale.path("labelSelectorPath")).asText("") : "";
+    return scale.labelSelectorPath().map(path -> at(object, path).asText("")).orElse("");
   }
 
   public List<String> replicas() {
-    return steps(scale.path("specReplicasPath"));
+    return steps(scale.specReplicasPath());
   }
 
   public void scale(ObjectNode object, long replicas) {

@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.custom.validation.Subschemas;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 
 /** Sets the schema's defaults for fields that are absent, or null where null is not allowed. */
 public final class StructuralDefaults {
@@ -17,24 +19,24 @@ public final class StructuralDefaults {
   }
 
   /** Changes the value in place. Returns false if it has stopped because the defaults exceed {@link #BYTES_MAX}. */
-  public static boolean apply(JsonNode value, JsonNode schema) {
+  public static boolean apply(JsonNode value, JSONSchemaProps schema) {
     return apply(value, schema, true);
   }
 
   /** @param dropsNulls whether a null that is neither allowed nor has a default is removed, or left to validation */
-  static boolean apply(JsonNode value, JsonNode schema, boolean dropsNulls) {
+  static boolean apply(JsonNode value, JSONSchemaProps schema, boolean dropsNulls) {
     var defaults = new StructuralDefaults(dropsNulls);
     defaults.visit(value, schema);
     return defaults.added <= BYTES_MAX;
   }
 
-  private void visit(JsonNode value, JsonNode schema) {
+  private void visit(JsonNode value, JSONSchemaProps schema) {
     if (added > BYTES_MAX) {
       return;
     }
     switch (value) {
       case ObjectNode object -> members(object, schema);
-      case ArrayNode list -> items(list, schema.path("items"));
+      case ArrayNode list -> items(list, Subschemas.items(schema));
       default -> { }
     }
   }
@@ -56,27 +58,25 @@ public final class StructuralDefaults {
     return size;
   }
 
-  private void members(ObjectNode object, JsonNode schema) {
-    for (var property : schema.path("properties").properties()) {
-      fill(object, property.getKey(), property.getValue());
-    }
-    var values = schema.path("additionalProperties");
-    if (values.isObject()) {
-      if (dropsNull(values) && !values.has("default")) {
+  private void members(ObjectNode object, JSONSchemaProps schema) {
+    schema.properties().forEach((name, property) -> fill(object, name, property));
+    var values = Subschemas.values(schema);
+    if (values.isPresent()) {
+      if (dropsNull(values) && !hasDefault(values)) {
         object.removeIf(value -> isNoValue(value, values));
       }
       for (var member : object.properties()) {
-        if (isNoValue(member.getValue(), values) && values.has("default") && added <= BYTES_MAX) {
-          member.setValue(copy(values.path("default")));
+        if (isNoValue(member.getValue(), values) && hasDefault(values) && added <= BYTES_MAX) {
+          member.setValue(copy(values.defaultValue()));
         }
         visit(member.getValue(), values);
       }
     }
   }
 
-  private void fill(ObjectNode object, String name, JsonNode schema) {
+  private void fill(ObjectNode object, String name, JSONSchemaProps schema) {
     var value = object.path(name);
-    var initial = schema.path("default");
+    var initial = schema.defaultValue();
     boolean lacking = value.isMissingNode() || isNoValue(value, schema);
     if (lacking && !initial.isMissingNode()) {
       added += name.length();
@@ -87,32 +87,33 @@ public final class StructuralDefaults {
     visit(object.path(name), schema);
   }
 
-  private void items(ArrayNode list, JsonNode schema) {
+  private void items(ArrayNode list, JSONSchemaProps schema) {
     for (int i = 0; i < list.size() && added <= BYTES_MAX; i++) {
-      if (isNoValue(list.get(i), schema) && schema.has("default")) {
-        list.set(i, copy(schema.path("default")));
+      if (isNoValue(list.get(i), schema) && hasDefault(schema)) {
+        list.set(i, copy(schema.defaultValue()));
       }
       visit(list.get(i), schema);
     }
   }
 
   /** Validation does not refuse a null where the schema has no type. */
-  private boolean dropsNull(JsonNode schema) {
-    return dropsNulls || !(schema.has("type") || schema.path("x-kubernetes-int-or-string").asBoolean());
+  private boolean dropsNull(JSONSchemaProps schema) {
+    return dropsNulls || !(schema.hasType() || schema.xKubernetesIntOrString());
   }
 
-  private static boolean isNoValue(JsonNode value, JsonNode schema) {
-    return value.isNull() && !schema.path("nullable").asBoolean();
+  private static boolean isNoValue(JsonNode value, JSONSchemaProps schema) {
+    return value.isNull() && !schema.nullable();
   }
 
   /** Whether a schema fills in anything at all. */
-  public static boolean any(JsonNode schema) {
-    return schema.has("default")
-        || schema.path("properties").valueStream().anyMatch(StructuralDefaults::any)
-        || any(schema, "items") || any(schema, "additionalProperties");
+  public static boolean any(JSONSchemaProps schema) {
+    return schema.isPresent() && (hasDefault(schema)
+        || schema.properties().values().stream().anyMatch(StructuralDefaults::any)
+        || any(Subschemas.items(schema)) || any(Subschemas.values(schema)));
   }
 
-  private static boolean any(JsonNode schema, String part) {
-    return schema.path(part).isObject() && any(schema.path(part));
+  /** A default of null counts too. */
+  private static boolean hasDefault(JSONSchemaProps schema) {
+    return !schema.defaultValue().isMissingNode();
   }
 }

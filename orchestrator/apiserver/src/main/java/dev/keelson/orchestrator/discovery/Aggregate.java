@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.discovery;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIGroupDiscovery;
+import dev.keelson.orchestrator.view.ListView;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 
 /** An encoded aggregated document with its ETag. */
@@ -20,8 +23,12 @@ final class Aggregate {
     this.tag = tag;
   }
 
-  static Aggregate of(ObjectNode document) {
-    var version = document.path("apiVersion").asText().replaceFirst(".*/", "");
+  /** @param version of the document: {@code v2} or {@code v2beta1} */
+  static Aggregate of(String version, List<APIGroupDiscovery> groups) {
+    var document = JsonNodeFactory.instance.objectNode()
+        .put("kind", "APIGroupDiscoveryList").put("apiVersion", "apidiscovery.k8s.io/" + version);
+    document.putObject("metadata");
+    document.set("items", ListView.write(groups, APIGroupDiscovery.VALUES));
     var body = document.toString().getBytes(StandardCharsets.UTF_8);
     return new Aggregate(
         "application/json;g=apidiscovery.k8s.io;v=" + version + ";as=APIGroupDiscoveryList", body, tag(body));

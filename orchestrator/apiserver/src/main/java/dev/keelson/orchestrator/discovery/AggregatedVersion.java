@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.resource.GroupVersion;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
 
 /**
  * An API group and version that another server serves.
@@ -12,6 +13,6 @@ import dev.keelson.orchestrator.resource.GroupVersion;
 public record AggregatedVersion(GroupVersion version, Priority priority, JsonNode resources) {
   /** Whether it is known what is served. */
   public boolean isCurrent() {
-    return resources.path("resources").isArray();
+    return APIResourceList.of(resources).resources().json().isArray();
   }
 }

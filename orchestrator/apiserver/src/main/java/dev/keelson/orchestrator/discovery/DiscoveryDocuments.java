@@ -2,9 +2,12 @@ package dev.keelson.orchestrator.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.types.meta.v1.APIGroupList;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * All discovery documents of this server and the aggregated ones, by path without a trailing slash.
@@ -14,32 +17,36 @@ import java.util.Map;
 record DiscoveryDocuments(
     Registry registry, List<AggregatedVersion> others, Map<String, ObjectNode> legacy,
     Map<String, Aggregate> aggregated) {
-  private static final List<String> CORE = List.of("");
-
   static DiscoveryDocuments of(Registry registry, List<AggregatedVersion> others, String serverAddress) {
     var documents = new DiscoveryDocuments(registry, others, new HashMap<>(), new HashMap<>());
     var ranking = new Ranking(registry, others);
-    documents.addLegacy(serverAddress);
-    ranking.sortLegacy(documents.legacy);
+    documents.addLegacy(serverAddress, ranking);
     documents.addAggregated(ranking);
     return documents;
   }
 
-  private void addLegacy(String serverAddress) {
+  private void addLegacy(String serverAddress, Ranking ranking) {
     var documents = new LegacyDocuments(registry);
-    legacy.put("/api", documents.versions(serverAddress));
-    legacy.put("/apis", documents.groups());
-    registry.groups().forEach(group -> legacy.put("/apis/" + group, documents.group(group)));
-    registry.versions().forEach(version -> legacy.put("/" + version.path(), documents.resources(version)));
-    Merging.add(legacy, others);
+    var groups = APIGroupList.empty().setKind("APIGroupList").setApiVersion("v1")
+        .setGroups(registry.groups().stream().map(documents::group).toList());
+    Merging.add(groups, others);
+    ranking.sort(groups);
+    legacy.put("/api", documents.versions(serverAddress).tree());
+    legacy.put("/apis", groups.tree());
+    groups.groups().forEach(group -> legacy.put("/apis/" + group.name(), LegacyDocuments.page(group).tree()));
+    registry.versions().forEach(version -> legacy.put("/" + version.path(), documents.resources(version).tree()));
+    others.stream().filter(AggregatedVersion::isCurrent)
+        .forEach(other -> legacy.put("/" + other.version().path(), other.resources().deepCopy()));
   }
 
   private void addAggregated(Ranking ranking) {
     var all = new AggregatedDocuments(registry);
+    var groups = registry.groups().stream().map(all::group).collect(Collectors.toCollection(ArrayList::new));
+    Merging.add(groups, others);
+    ranking.sort(groups);
     for (var version : List.of("v2", "v2beta1")) {
-      aggregated.put("/api " + version, Aggregate.of(all.groups(version, CORE)));
-      aggregated.put("/apis " + version, Aggregate.of(
-          ranking.sorted(Merging.add(all.groups(version, registry.groups()), others))));
+      aggregated.put("/api " + version, Aggregate.of(version, List.of(all.group(""))));
+      aggregated.put("/apis " + version, Aggregate.of(version, groups));
     }
   }
 }

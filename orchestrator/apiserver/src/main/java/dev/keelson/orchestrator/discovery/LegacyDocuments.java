@@ -1,16 +1,18 @@
 package dev.keelson.orchestrator.discovery;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Verb;
+import dev.keelson.orchestrator.types.meta.v1.APIGroup;
+import dev.keelson.orchestrator.types.meta.v1.APIResource;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
+import dev.keelson.orchestrator.types.meta.v1.APIVersions;
+import dev.keelson.orchestrator.types.meta.v1.GroupVersionForDiscovery;
+import dev.keelson.orchestrator.types.meta.v1.ServerAddressByClientCIDR;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,93 +27,61 @@ final class LegacyDocuments {
   }
 
   /** {@code /api}. */
-  ObjectNode versions(String serverAddress) {
-    var document = object().put("kind", "APIVersions");
-    document.putArray("versions").add("v1");
-    document.putArray("serverAddressByClientCIDRs").addObject()
-        .put("clientCIDR", "0.0.0.0/0").put("serverAddress", serverAddress);
-    return document;
+  APIVersions versions(String serverAddress) {
+    return APIVersions.empty().setKind("APIVersions").setVersions(List.of("v1")).setServerAddressByClientCIDRs(
+        List.of(ServerAddressByClientCIDR.empty().setClientCIDR("0.0.0.0/0").setServerAddress(serverAddress)));
   }
 
-  /** {@code /apis}. */
-  ObjectNode groups() {
-    var document = object().put("kind", "APIGroupList").put("apiVersion", "v1");
-    var groups = document.putArray("groups");
-    registry.groups().forEach(group -> groups.add(describe(object(), group)));
-    return document;
+  /** An item of {@code /apis}. {@link Ranking} chooses its preferred version. */
+  APIGroup group(String name) {
+    return APIGroup.empty().setName(name)
+        .setVersions(registry.versions(name).stream().map(LegacyDocuments::version).toList());
   }
 
   /** {@code /apis/apps}. */
-  ObjectNode group(String group) {
-    return describe(object().put("kind", "APIGroup").put("apiVersion", "v1"), group);
+  static APIGroup page(APIGroup group) {
+    return APIGroup.empty().setKind("APIGroup").setApiVersion("v1").setName(group.name())
+        .setVersions(group.versions()).setPreferredVersion(group.preferredVersion());
   }
 
-  private ObjectNode describe(ObjectNode document, String group) {
-    document.put("name", group);
-    var versions = document.putArray("versions");
-    registry.versions(group).forEach(version -> version(versions.addObject(), version));
-    version(document.putObject("preferredVersion"), registry.versions(group).getFirst());
-    return document;
-  }
-
-  private static void version(ObjectNode node, GroupVersion version) {
-    node.put("groupVersion", version.toString()).put("version", version.version());
+  static GroupVersionForDiscovery version(GroupVersion version) {
+    return GroupVersionForDiscovery.empty().setGroupVersion(version.toString()).setVersion(version.version());
   }
 
   /** {@code /api/v1}, {@code /apis/apps/v1}. */
-  ObjectNode resources(GroupVersion version) {
-    var document = object().put("kind", "APIResourceList");
+  APIResourceList resources(GroupVersion version) {
+    var document = APIResourceList.empty().setKind("APIResourceList");
     if (!version.group().isEmpty()) {
-      document.put("apiVersion", "v1");
+      document.setApiVersion("v1");
     }
-    document.put("groupVersion", version.toString());
-    var resources = document.putArray("resources");
+    var resources = document.setGroupVersion(version.toString()).editResources();
     for (var resource : registry.of(version)) {
-      describe(resources.addObject(), resource);
-      resource.subresources().forEach(name -> describe(resources.addObject(), resource, name));
+      resources.add(describe(resource));
+      resource.subresources().forEach(name -> resources.add(describe(resource, name)));
     }
     return document;
   }
 
-  private static void describe(ObjectNode node, Resource resource) {
+  private static APIResource describe(Resource resource) {
     var names = resource.names();
-    node.put("name", names.plural()).put("singularName", names.singular()).put("namespaced", resource.namespaced())
-        .put("kind", names.kind());
-    texts(node.putArray("verbs"), verbs(resource));
-    if (!names.shortNames().isEmpty()) {
-      texts(node.putArray("shortNames"), names.shortNames());
-    }
-    if (!names.categories().isEmpty()) {
-      texts(node.putArray("categories"), names.categories());
-    }
-    if (resource.isStored()) {
-      node.put("storageVersionHash", hash(resource));
-    }
+    return APIResource.empty().setName(names.plural()).setSingularName(names.singular())
+        .setNamespaced(resource.namespaced()).setKind(names.kind()).setVerbs(verbs(resource))
+        .setShortNames(names.shortNames()).setCategories(names.categories())
+        .setStorageVersionHash(resource.isStored() ? hash(resource) : "").omitEmpty();
   }
 
-  private static void describe(ObjectNode node, Resource parent, String name) {
+  private static APIResource describe(Resource parent, String name) {
     var sub = Subresource.of(parent, name);
-    node.put("name", parent.plural() + "/" + name).put("singularName", "").put("namespaced", parent.namespaced());
+    var described = APIResource.empty().setName(parent.plural() + "/" + name).setSingularName("")
+        .setNamespaced(parent.namespaced());
     if (!sub.version().equals(parent.version())) {
-      if (!sub.version().group().isEmpty()) {
-        node.put("group", sub.version().group());
-      }
-      node.put("version", sub.version().version());
+      described.setGroup(sub.version().group()).setVersion(sub.version().version());
     }
-    node.put("kind", sub.kind());
-    texts(node.putArray("verbs"), sub.verbs());
+    return described.setKind(sub.kind()).setVerbs(sub.verbs()).omitEmpty();
   }
 
   static List<String> verbs(Resource resource) {
     return Stream.of(Verb.values()).filter(resource.verbs()::contains).map(Verb::text).toList();
-  }
-
-  static void texts(ArrayNode array, Collection<String> texts) {
-    texts.forEach(array::add);
-  }
-
-  static ObjectNode object() {
-    return JsonNodeFactory.instance.objectNode();
   }
 
   /** Says which version objects are stored in, without saying it (apiserver's StorageVersionHash). */

@@ -1,111 +1,78 @@
 package dev.keelson.orchestrator.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.GroupVersion;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIGroupDiscovery;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIResourceDiscovery;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APISubresourceDiscovery;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIVersionDiscovery;
+import dev.keelson.orchestrator.types.meta.v1.APIGroup;
+import dev.keelson.orchestrator.types.meta.v1.APIGroupList;
+import dev.keelson.orchestrator.types.meta.v1.APIResource;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
+import dev.keelson.orchestrator.types.meta.v1.GroupVersionKind;
 import java.util.List;
-import java.util.Map;
 
-/** Adds the resources of aggregated servers to the documents. */
+/** Adds the versions of aggregated servers to the documents. Each replaces this server's own, if it has one. */
 final class Merging {
   private Merging() {}
 
   /**
-   * Adds them to {@code /apis} and to the pages of the groups. Servers that do not respond are included too, as in
-   * Kubernetes: when a namespace is deleted, their objects must not be taken for deleted.
+   * Adds them to {@code /apis}. Servers that do not respond are included too, as in Kubernetes: when a namespace is
+   * deleted, their objects must not be taken for deleted.
    */
-  static void add(Map<String, ObjectNode> legacy, List<AggregatedVersion> others) {
-    var groups = legacy.getOrDefault("/apis", LegacyDocuments.object()).withArrayProperty("groups");
+  static void add(APIGroupList list, List<AggregatedVersion> others) {
+    var groups = list.editGroups();
     for (var other : others) {
       var version = other.version();
-      var path = "/apis/" + version.group();
-      var group = legacy.computeIfAbsent(path, _ -> {
-        var made = LegacyDocuments.object().put("kind", "APIGroup").put("apiVersion", "v1")
-            .put("name", version.group());
-        made.putArray("versions");
-        describe(made.putObject("preferredVersion"), version);
-        return made;
-      });
-      describe(entry(group, version), version);
-      replace(groups, group);
-      if (other.isCurrent()) {
-        legacy.put("/" + version.path(), other.resources().deepCopy());
-      }
+      var versions = groups.find(version.group())
+          .orElseGet(() -> added(groups, APIGroup.empty().setName(version.group()))).editVersions();
+      versions.removeIf(each -> each.version().equals(version.version()));
+      versions.add(LegacyDocuments.version(version));
     }
-  }
-
-  /** A new entry among the versions of a group. It replaces that of this server, which has handed the version over. */
-  private static ObjectNode entry(ObjectNode group, GroupVersion version) {
-    var versions = group.withArrayProperty("versions");
-    versions.removeIf(each -> each.path("version").asText().equals(version.version()));
-    return versions.addObject();
-  }
-
-  private static void describe(ObjectNode node, GroupVersion version) {
-    node.put("groupVersion", version.toString()).put("version", version.version());
-  }
-
-  private static void replace(ArrayNode groups, ObjectNode group) {
-    var named = group.deepCopy();
-    named.remove(List.of("kind", "apiVersion"));
-    for (int i = 0; i < groups.size(); i++) {
-      if (groups.get(i).path("name").equals(named.path("name"))) {
-        groups.set(i, named);
-        return;
-      }
-    }
-    groups.add(named);
   }
 
   /**
    * Adds them to an APIGroupDiscoveryList. Versions of servers that do not respond are marked as stale, so that clients
    * know what is missing.
    */
-  static ObjectNode add(ObjectNode document, List<AggregatedVersion> others) {
-    var items = document.withArrayProperty("items");
+  static void add(List<APIGroupDiscovery> groups, List<AggregatedVersion> others) {
     for (var other : others) {
       var group = other.version().group();
-      var item = items.valueStream().filter(each -> each.at("/metadata/name").asText().equals(group)).findFirst()
-          .map(ObjectNode.class::cast).orElseGet(() -> {
-            var made = items.addObject();
-            made.putObject("metadata").put("name", group).putNull("creationTimestamp");
-            return made;
-          });
-      var version = entry(item, other.version()).put("version", other.version().version());
-      var resources = version.putArray("resources");
-      other.resources().path("resources").forEach(resource -> add(resources, resource, other.version()));
-      version.put("freshness", other.isCurrent() ? "Current" : "Stale");
+      var version = APIVersionDiscovery.empty().setVersion(other.version().version());
+      var resources = version.editResources();
+      APIResourceList.of(other.resources()).resources().forEach(resource -> add(resources, resource, other.version()));
+      var versions = groups.stream().filter(each -> each.metadata().name().equals(group)).findFirst()
+          .orElseGet(() -> added(groups, AggregatedDocuments.emptyGroup(group))).editVersions();
+      versions.removeIf(each -> each.version().equals(version.version()));
+      versions.add(version.setFreshness(other.isCurrent() ? "Current" : "Stale"));
     }
-    return document;
   }
 
   /** A resource of an APIResourceList; subresources come after what they belong to. */
-  private static void add(ArrayNode resources, JsonNode resource, GroupVersion version) {
-    var name = resource.path("name").asText();
+  private static void add(List<APIResourceDiscovery> resources, APIResource resource, GroupVersion version) {
+    var name = resource.name();
+    var kind = GroupVersionKind.empty().setGroup(resource.hasGroup() ? resource.group() : version.group())
+        .setVersion(resource.hasVersion() ? resource.version() : version.version()).setKind(resource.kind());
     int slash = name.indexOf('/');
     if (slash < 0) {
-      var made = resources.addObject().put("resource", name);
-      kind(made, resource, version);
-      made.put("scope", resource.path("namespaced").asBoolean() ? "Namespaced" : "Cluster")
-          .put("singularResource", resource.path("singularName").asText());
-      List.of("verbs", "shortNames", "categories").stream().filter(resource::has)
-          .forEach(field -> made.set(field, resource.path(field)));
+      resources.add(APIResourceDiscovery.empty().setResource(name).setResponseKind(kind)
+          .setScope(resource.namespaced() ? "Namespaced" : "Cluster").setSingularResource(resource.singularName())
+          .setVerbs(resource.verbs()).setShortNames(resource.shortNames()).setCategories(resource.categories()));
       return;
     }
     for (var owner : resources) {
-      if (owner.path("resource").asText().equals(name.substring(0, slash)) && owner instanceof ObjectNode made) {
-        var sub = made.withArrayProperty("subresources").addObject().put("subresource", name.substring(slash + 1));
-        kind(sub, resource, version);
-        sub.set("verbs", resource.path("verbs"));
+      if (owner.resource().equals(name.substring(0, slash))) {
+        var sub = added(owner.editSubresources(), APISubresourceDiscovery.empty())
+            .setSubresource(name.substring(slash + 1)).setResponseKind(kind).setVerbs(resource.verbs());
+        if (!sub.hasVerbs()) {
+          sub.setNull(APISubresourceDiscovery.VERBS_FIELD);
+        }
       }
     }
   }
 
-  private static void kind(ObjectNode node, JsonNode resource, GroupVersion version) {
-    node.putObject("responseKind")
-        .put("group", resource.path("group").asText(version.group()))
-        .put("version", resource.path("version").asText(version.version()))
-        .put("kind", resource.path("kind").asText());
+  private static <T> T added(List<T> list, T item) {
+    list.add(item);
+    return item;
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceSpec;
 
 /**
  * The place of a version in discovery; higher numbers come first, and clients prefer what comes first.
@@ -17,9 +17,8 @@ public record Priority(int group, int version) {
   private static final int GROUP_STEP = 100;
   private static final int VERSION_MAX = 15;
 
-  /** From the spec of an APIService. */
-  public static Priority of(JsonNode spec) {
-    return new Priority(spec.path("groupPriorityMinimum").asInt(), spec.path("versionPriority").asInt());
+  public static Priority of(APIServiceSpec spec) {
+    return new Priority(spec.groupPriorityMinimum(), spec.versionPriority());
   }
 
   /** Of a version that this server has itself. Built-in ones keep the order of the registry. */

@@ -1,16 +1,17 @@
 package dev.keelson.orchestrator.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.custom.VersionOrder;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIGroupDiscovery;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIVersionDiscovery;
+import dev.keelson.orchestrator.types.meta.v1.APIGroup;
+import dev.keelson.orchestrator.types.meta.v1.APIGroupList;
+import dev.keelson.orchestrator.types.meta.v1.GroupVersionForDiscovery;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** Sorts the groups and versions in discovery documents by their priorities. */
 final class Ranking {
@@ -27,48 +28,29 @@ final class Ranking {
     versions.put(version, priority.version());
   }
 
-  /** Sorts {@code /apis} and the pages of its groups. */
-  void sortLegacy(Map<String, ObjectNode> pages) {
-    for (var page : pages.values()) {
-      if (page.path("groups") instanceof ArrayNode list) {
-        sortGroups(list, group -> group.path("name").asText());
-        list.forEach(this::prefer);
-      } else {
-        prefer(page);
-      }
+  /** Also makes the first version of each group its preferred one. */
+  void sort(APIGroupList list) {
+    list.groups().sort(Comparator.comparing(APIGroup::name, groupOrder()));
+    for (var group : list.groups()) {
+      group.versions().sort(Comparator.comparing(GroupVersionForDiscovery::version, versionOrder(group.name())));
+      group.setPreferredVersion(group.versions().getFirst());
     }
   }
 
-  private void prefer(JsonNode page) {
-    if (page instanceof ObjectNode group && group.has("preferredVersion")) {
-      sortVersions(group, group.path("name").asText());
-      group.set("preferredVersion", group.path("versions").path(0));
+  void sort(List<APIGroupDiscovery> list) {
+    list.sort(Comparator.comparing(group -> group.metadata().name(), groupOrder()));
+    for (var group : list) {
+      group.versions().sort(Comparator.comparing(APIVersionDiscovery::version, versionOrder(group.metadata().name())));
     }
   }
 
-  /** Sorts an APIGroupDiscoveryList, and returns it. */
-  ObjectNode sorted(ObjectNode document) {
-    Function<JsonNode, String> name = group -> group.at("/metadata/name").asText();
-    sortGroups(document.withArrayProperty("items"), name);
-    document.path("items").forEach(group -> sortVersions(group, name.apply(group)));
-    return document;
+  private Comparator<String> groupOrder() {
+    return Comparator.<String>comparingInt(group -> -groups.getOrDefault(group, 0))
+        .thenComparing(Comparator.naturalOrder());
   }
 
-  private void sortGroups(ArrayNode list, Function<JsonNode, String> name) {
-    sort(list, Comparator.comparing(name, Comparator.<String>comparingInt(group -> -groups.getOrDefault(group, 0))
-        .thenComparing(Comparator.naturalOrder())));
-  }
-
-  private void sortVersions(JsonNode group, String name) {
-    var order = Comparator.<String>comparingInt(version -> -versions.getOrDefault(new GroupVersion(name, version), 0))
+  private Comparator<String> versionOrder(String group) {
+    return Comparator.<String>comparingInt(version -> -versions.getOrDefault(new GroupVersion(group, version), 0))
         .thenComparing(VersionOrder.PREFERRED);
-    if (group.path("versions") instanceof ArrayNode list) {
-      sort(list, Comparator.comparing(version -> version.path("version").asText(), order));
-    }
-  }
-
-  private static void sort(ArrayNode list, Comparator<JsonNode> order) {
-    var sorted = list.valueStream().sorted(order).toList();
-    list.removeAll().addAll(sorted);
   }
 }

@@ -7,10 +7,11 @@ import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.subresource.Binding;
+import dev.keelson.orchestrator.subresource.PodBinding;
+import dev.keelson.orchestrator.types.core.v1.Binding;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import dev.keelson.orchestrator.verb.Ownership.Owner;
@@ -45,20 +46,20 @@ final class BindingEndpoint implements Endpoint {
   /** @param served what the request names, and admission sees: pods or bindings */
   void answer(ApiCall call, Served served, Served pods) {
     var options = Writer.options(call, "CreateOptions");
-    var binding = bodies.read(call, target, options.validation());
-    Writer.checkPod(call, pods, binding, "Binding");
-    if (Metadata.name(binding).isEmpty()) {
+    var binding = Binding.of(bodies.read(call, target, options.validation()));
+    Writer.checkPod(call, pods, binding.tree(), "Binding");
+    if (binding.name().isEmpty()) {
       throw Refusals.badRequest("name is required");
     }
-    admission.create(call, served, Metadata.name(binding), binding, options);
-    Binding.check(binding);
+    admission.create(call, served, binding.name(), binding.tree(), options);
+    PodBinding.check(binding);
     var now = Times.seconds(clock.instant());
-    var subject = new Subject(pods.decided(), "binding", call.target().namespace(), Metadata.name(binding));
+    var subject = new Subject(pods.decided(), "binding", call.target().namespace(), binding.name());
     var owner = new Owner(options.manager(), pods.resource().version().toString(), "binding");
     var write = new Write(subject, call.user(), options.dryRun(), options.given(), owner, call::warn);
     // As in Kubernetes, a binding leaves managedFields as they are.
     var _ = update.update(write, pods.objects(),
-        old -> new Desired(Binding.applied(old.orElseThrow(), binding, now), true), Upsert.NEVER);
+        old -> new Desired(PodBinding.applied(Pod.of(old.orElseThrow()), binding, now).tree(), true), Upsert.NEVER);
     call.reply(201, StatusJson.created());
   }
 }

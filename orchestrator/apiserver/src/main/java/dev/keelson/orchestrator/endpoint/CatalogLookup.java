@@ -11,6 +11,8 @@ import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,11 +86,11 @@ public final class CatalogLookup implements Lookup {
   }
 
   /** All there are, not older than this call. */
-  public List<ObjectNode> all(String group, String plural) {
-    var served = served(group, plural);
-    var objects = new ArrayList<ObjectNode>();
+  public <T extends ApiObject> List<T> all(ObjectType<T> type) {
+    var served = served(type.group(), type.plural());
+    var objects = new ArrayList<T>();
     served.cache().list(ListQuery.whole(new ReadPoint.Latest()), Selection.all(StoredObjects.prefix(served.stored())))
-        .items().forEach(entry -> objects.add(entry.tree()));
+        .items().forEach(entry -> objects.add(type.view(entry.tree())));
     return objects;
   }
 

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.types.core.v1.ComponentCondition;
+import dev.keelson.orchestrator.types.core.v1.ComponentStatus;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.util.List;
 
 /** GET of component statuses, which are determined on request and never stored. */
@@ -34,12 +37,11 @@ final class ComponentEndpoint implements Endpoint {
   }
 
   private static ObjectNode status(Component component) {
-    var status = JsonNodeFactory.instance.objectNode().put("kind", "ComponentStatus").put("apiVersion", "v1");
-    status.putObject("metadata").put("name", component.name()).putNull("creationTimestamp");
+    var status = ComponentStatus.empty().setKind("ComponentStatus").setApiVersion("v1");
+    status.editMetadata().setName(component.name()).setNull(ObjectMeta.CREATION_TIMESTAMP_FIELD);
     var complaint = component.complaint().get();
-    var condition = status.putArray("conditions").addObject()
-        .put("type", "Healthy").put("status", complaint.isEmpty() ? "True" : "False");
-    complaint.ifPresentOrElse(error -> condition.put("error", error), () -> condition.put("message", "ok"));
-    return status;
+    var condition = ComponentCondition.empty().setType("Healthy").setStatus(complaint.isEmpty() ? "True" : "False");
+    complaint.ifPresentOrElse(condition::setError, () -> condition.setMessage("ok"));
+    return status.setConditions(List.of(condition)).tree();
   }
 }

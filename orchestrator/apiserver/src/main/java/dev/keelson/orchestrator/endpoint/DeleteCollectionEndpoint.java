@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.verb.DeleteOptions;
+import dev.keelson.orchestrator.verb.DeleteRequest;
 import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.Ownership.Owner;
 import dev.keelson.orchestrator.verb.Write;
@@ -44,7 +44,7 @@ final class DeleteCollectionEndpoint implements Endpoint {
   }
 
   /** An object that was deleted by another client meanwhile counts as deleted. */
-  private boolean delete(ApiCall call, Served served, DeleteOptions options, ObjectNode object) {
+  private boolean delete(ApiCall call, Served served, DeleteRequest options, ObjectNode object) {
     var subject = new Subject(
         served.decided(), served.resource(), "", Metadata.namespace(object), Metadata.name(object));
     var manager = new Owner("", served.resource().version().toString(), "");

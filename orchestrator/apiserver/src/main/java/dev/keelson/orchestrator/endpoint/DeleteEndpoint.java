@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.codec.Target;
@@ -12,7 +11,7 @@ import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
-import dev.keelson.orchestrator.verb.DeleteOptions;
+import dev.keelson.orchestrator.verb.DeleteRequest;
 import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.Optional;
@@ -46,8 +45,7 @@ final class DeleteEndpoint implements Endpoint {
     if (outcome.gone() && !isShownWhenGone(served)) {
       call.reply(200, StatusJson.deleted(served.resource(), Metadata.name(object), Metadata.uid(object)));
     } else {
-      boolean cascading = options.given().path("orphanDependents").equals(BooleanNode.FALSE);
-      presenter.one(call, served, cascading && !outcome.gone() ? 202 : 200, object);
+      presenter.one(call, served, options.forbidsOrphans() && !outcome.gone() ? 202 : 200, object);
     }
   }
 
@@ -66,10 +64,10 @@ final class DeleteEndpoint implements Endpoint {
   }
 
   /** An options object of any version does: clients send that of the resource's own group. */
-  DeleteOptions options(ApiCall call, Served served) {
+  DeleteRequest options(ApiCall call, Served served) {
     Optional<JsonNode> body = call.http().body().length == 0
         ? Optional.empty()
         : Optional.of(bodies.read(call, target(served), FieldValidation.IGNORE));
-    return DeleteOptions.of(body, call.query(), call.release());
+    return DeleteRequest.of(body, call.query(), call.release());
   }
 }

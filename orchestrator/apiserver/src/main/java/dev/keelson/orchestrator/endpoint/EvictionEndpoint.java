@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.StatusJson;
@@ -10,22 +8,23 @@ import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.subresource.Eviction;
-import dev.keelson.orchestrator.value.Times;
-import dev.keelson.orchestrator.verb.DeleteOptions;
+import dev.keelson.orchestrator.subresource.PodEviction;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.DeleteOptions;
+import dev.keelson.orchestrator.types.policy.v1.Eviction;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.verb.DeleteRequest;
 import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.Write;
+import dev.keelson.orchestrator.view.View;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 /** POST to a pod's eviction: a deletion that disruption budgets may reject. */
 final class EvictionEndpoint implements Endpoint {
@@ -58,29 +57,28 @@ final class EvictionEndpoint implements Endpoint {
     var eviction = bodies.read(call, target, options.validation());
     Writer.checkPod(call, served, eviction, "Eviction");
     admission.create(call, served, call.target().name(), eviction, options);
+    var given = Eviction.of(eviction).deleteOptions();
     if (call.release().atLeast(Release.V1_33)) {
-      checkOptions(call, eviction.path("deleteOptions"), options.dryRun());
+      checkOptions(call, given, options.dryRun());
     }
-    boolean dry = options.dryRun() || !eviction.at("/deleteOptions/dryRun").isEmpty();
+    boolean dry = options.dryRun() || !given.dryRun().isEmpty();
     // Unlike a deletion, an eviction takes an empty version for none, except in a dry run.
-    if (eviction.at("/deleteOptions/preconditions") instanceof ObjectNode preconditions && !dry
-        && preconditions.path("resourceVersion").asText().isEmpty()) {
-      preconditions.remove("resourceVersion");
+    var preconditions = given.preconditions();
+    if (preconditions.isPresent() && !dry && preconditions.resourceVersion().orElse("").isEmpty()) {
+      preconditions.removeResourceVersion();
     }
-    var deleteOptions = DeleteOptions.of(
-        Optional.of(eviction.path("deleteOptions")).filter(JsonNode::isObject), call.query(), call.release());
+    var deleteOptions = DeleteRequest.of(given.toOptional().map(View::json), call.query(), call.release());
     evict(Writer.write(call, served, dry, deleteOptions.given(), ""), served, deleteOptions, dry);
     call.reply(201, StatusJson.created());
   }
 
-  private static void checkOptions(ApiCall call, JsonNode options, boolean dryRequest) {
-    var unsafe = "ignoreStoreReadErrorWithClusterBreakingPotential";
-    if (options.path(unsafe).asBoolean()) {
+  private static void checkOptions(ApiCall call, DeleteOptions options, boolean dryRequest) {
+    if (options.ignoreStoreReadErrorWithClusterBreakingPotential().orElse(false)) {
       throw Refusals.invalid(GROUP, "Eviction", call.target().name(), List.of(FieldError.invalid(
-          "deleteOptions." + unsafe, BooleanNode.TRUE,
+          "deleteOptions.ignoreStoreReadErrorWithClusterBreakingPotential", BooleanNode.TRUE,
           "can not be set for pod eviction, try after removing the option")));
     }
-    var dry = options.path("dryRun").valueStream().map(JsonNode::asText).toList();
+    var dry = options.dryRun();
     if (dryRequest && !dry.isEmpty() && !dry.equals(List.of("All"))) {
       throw Refusals.badRequest(
           "Non-matching dry-run options in request and content: [All] and [" + String.join(" ", dry) + "]");
@@ -88,14 +86,14 @@ final class EvictionEndpoint implements Endpoint {
   }
 
   /** A pod that may go because it does no work must not have begun with it meanwhile. */
-  private void evict(Write write, Served served, DeleteOptions options, boolean dry) {
+  private void evict(Write write, Served served, DeleteRequest options, boolean dry) {
     for (int tried = 1; ; tried++) {
-      var pod = served.find(write.subject().namespace(), write.subject().name());
+      var pod = Pod.of(served.find(write.subject().namespace(), write.subject().name()));
       boolean asItIs = goesAsItIs(pod, dry);
       try {
         var _ = deletion.delete(
-            write, served.objects(), asItIs ? options.ifVersion(Metadata.resourceVersion(pod)) : options,
-            evicted -> Eviction.mark(evicted, Times.seconds(clock.instant())));
+            write, served.objects(), asItIs ? options.ifVersion(pod.metadata().resourceVersion()) : options,
+            evicted -> PodEviction.mark(Pod.of(evicted), clock.instant()));
         return;
       } catch (Refusal refusal) {
         boolean ownPrecondition = asItIs && options.resourceVersion().isEmpty();
@@ -107,25 +105,25 @@ final class EvictionEndpoint implements Endpoint {
   }
 
   /** Whether no budget was charged because of the state that the pod is in. */
-  private boolean goesAsItIs(ObjectNode pod, boolean dry) {
-    if (Eviction.isFree(pod)) {
+  private boolean goesAsItIs(Pod pod, boolean dry) {
+    if (PodEviction.isFree(pod)) {
       return true;
     }
-    var budget = Eviction.budget(pod, lookup.list(GROUP, BUDGETS, Metadata.namespace(pod)));
-    if (budget.isPresent() && Eviction.letsUnhealthyGo(pod, budget.get())) {
+    var budget = PodEviction.budget(pod, lookup.list(PodDisruptionBudget.TYPE, pod.namespace()));
+    if (budget.isPresent() && PodEviction.letsUnhealthyGo(pod, budget.get())) {
       return true;
     }
     budget.ifPresent(protecting -> charge(pod, protecting, dry));
     return false;
   }
 
-  private void charge(ObjectNode pod, ObjectNode budget, boolean dry) {
-    var now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+  private void charge(Pod pod, PodDisruptionBudget budget, boolean dry) {
+    var now = clock.instant();
     if (dry) {
-      Eviction.charged(budget, Metadata.name(pod), now);
+      PodEviction.charged(budget, pod.name(), now);
     } else {
-      lookup.change(GROUP, BUDGETS, Metadata.namespace(pod), Metadata.name(budget),
-          current -> Eviction.charged(current, Metadata.name(pod), now));
+      lookup.change(GROUP, BUDGETS, pod.namespace(), budget.name(),
+          current -> PodEviction.charged(PodDisruptionBudget.of(current), pod.name(), now).tree());
     }
   }
 }

@@ -4,20 +4,16 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.review.Reviews;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.verb.OwnerReferences;
 import java.time.InstantSource;
-import java.util.List;
 
 /** POST of a review, which is answered and not stored. */
 final class ReviewEndpoint implements Endpoint {
-  private static final List<String> SYSTEM_FIELDS =
-      List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink");
-
   private final BodyReader bodies;
   private final Reviews reviews;
   private final InstantSource clock;
@@ -34,14 +30,15 @@ final class ReviewEndpoint implements Endpoint {
     var options = Writer.options(call, "CreateOptions");
     var review = bodies.read(call, BodyReader.target(served.resource()), options.validation());
     Writer.checkPlace(call, served, review);
-    Metadata.of(review).remove(SYSTEM_FIELDS);
+    ApiObject.of(review).editMetadata().removeUid().removeCreationTimestamp().removeDeletionTimestamp()
+        .removeDeletionGracePeriodSeconds().removeSelfLink();
     OwnerReferences.deduplicate(review, false, call::warn);
     var kind = served.resource().kind();
     reviews.answer(kind, call.user(), call.target().namespace(), review, call.release());
     if (kind.equals("SelfSubjectReview")) {
-      Metadata.of(review).put("creationTimestamp", Times.seconds(clock.instant()));
+      ApiObject.of(review).editMetadata().setCreationTimestamp(clock.instant());
     } else if (!call.release().atLeast(Release.V1_34)) {
-      Metadata.of(review).putNull("creationTimestamp");
+      ApiObject.of(review).editMetadata().setNull(ObjectMeta.CREATION_TIMESTAMP_FIELD);
     }
     call.reply(201, review);
   }

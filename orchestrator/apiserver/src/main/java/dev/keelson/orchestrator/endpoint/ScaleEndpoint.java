@@ -19,9 +19,11 @@ import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.subresource.Scale;
+import dev.keelson.orchestrator.subresource.Scaling;
 import dev.keelson.orchestrator.table.CoreColumns;
 import dev.keelson.orchestrator.table.Tables.Include;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
 import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import dev.keelson.orchestrator.verb.Update;
@@ -54,8 +56,7 @@ final class ScaleEndpoint {
   void get(ApiCall call, Served served) {
     var scale = shown(served, served.find(call.target().namespace(), call.target().name()));
     call.reply(200, Acceptance.ofBuiltIn(call.http()).form() == Form.TABLE
-        ? CoreColumns.SCALE
-            .table(scale.path("metadata"), List.of(scale), Include.METADATA, clock.instant())
+        ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), Include.METADATA, clock.instant())
         : scale);
   }
 
@@ -111,14 +112,14 @@ final class ScaleEndpoint {
       managers.toScale(object, before);
       var scale = scaling.apply(before);
       managers.toObject(scale, object);
-      Metadata.of(scale).remove("managedFields");
+      Scale.of(scale).editMetadata().removeManagedFields();
       Writer.checkPlace(call, served, scale);
-      Scale.check(scale, served.resource().namespaced(), call.release());
+      Scaling.check(Scale.of(scale), served.resource().namespaced(), call.release());
       if (patched) {
         checkUid(served, scale, object);
       }
       admission.update(call, served, scale, shown(served, object), options);
-      return new Desired(applied(served, object, scale), true);
+      return new Desired(applied(served, ApiObject.of(object), Scale.of(scale)), true);
     };
     call.reply(200, shown(served, update.update(write, served.objects(), change, Upsert.NEVER).object()));
   }
@@ -133,13 +134,15 @@ final class ScaleEndpoint {
   }
 
   private static ObjectNode shown(Served served, ObjectNode object) {
-    return paths(served).map(paths -> Scale.of(paths.view(object), paths.selector(object)))
-        .orElseGet(() -> Scale.of(object));
+    var view = ApiObject.of(object);
+    return paths(served)
+        .map(paths -> Scaling.of(view, paths.desired(object), paths.current(object), paths.selector(object)))
+        .orElseGet(() -> Scaling.of(view)).tree();
   }
 
-  private static ObjectNode applied(Served served, ObjectNode object, ObjectNode scale) {
-    return paths(served).map(paths -> Scale.applied(object, scale, paths::scale))
-        .orElseGet(() -> Scale.applied(object, scale));
+  private static ObjectNode applied(Served served, ApiObject object, Scale scale) {
+    return paths(served).map(paths -> Scaling.applied(object, scale, paths::scale))
+        .orElseGet(() -> Scaling.applied(object, scale)).tree();
   }
 
   private static Optional<ScalePaths> paths(Served served) {

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.Limits;
 import dev.keelson.orchestrator.authn.TokenIssuer;
@@ -12,14 +11,17 @@ import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequestStatus;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import dev.keelson.orchestrator.value.Names;
-import dev.keelson.orchestrator.value.Times;
 import dev.keelson.orchestrator.verb.OwnerReferences;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -58,36 +60,34 @@ final class TokenEndpoint implements Endpoint {
   @Override
   public void answer(ApiCall call, Served served) {
     var options = Writer.options(call, "CreateOptions");
-    var request = bodies.read(call, target, options.validation());
-    Writer.checkNamespace(call, served, request);
-    OwnerReferences.deduplicate(request, false, call::warn);
-    checkName(Metadata.name(request), call.target().name());
-    var account = served.find(call.target().namespace(), call.target().name());
-    var uid = Metadata.uid(request);
+    var request = TokenRequest.of(bodies.read(call, target, options.validation()));
+    Writer.checkNamespace(call, served, request.tree());
+    OwnerReferences.deduplicate(request.tree(), false, call::warn);
+    checkName(request.name(), call.target().name());
+    var account = ApiObject.of(served.find(call.target().namespace(), call.target().name()));
+    var uid = request.uid();
     if (call.release().has(Feature.TOKEN_REQUEST_SERVICE_ACCOUNT_UID_VALIDATION) && !uid.isEmpty()
-        && !uid.equals(Metadata.uid(account))) {
-      throw Refusals.conflict(GROUP, "TokenRequest", Metadata.name(account), ("the UID in the token request (%s) does"
-          + " not match the UID of the service account (%s)").formatted(uid, Metadata.uid(account)));
+        && !uid.equals(account.uid())) {
+      throw Refusals.conflict(GROUP, "TokenRequest", account.name(), ("the UID in the token request (%s) does"
+          + " not match the UID of the service account (%s)").formatted(uid, account.uid()));
     }
-    admission.create(call, served, call.target().name(), request, options);
-    long seconds = request.path("spec").path("expirationSeconds").asLong(LIFETIME_SECONDS);
-    check(seconds, account);
+    admission.create(call, served, call.target().name(), request.tree(), options);
+    long seconds = request.spec().expirationSeconds().orElse(LIFETIME_SECONDS);
+    check(seconds);
     var issued = issuer.issue(new Order(
-        new ServiceAccount(Metadata.namespace(account), Metadata.name(account)), Metadata.uid(account),
-        audiences(request), Duration.ofSeconds(seconds), bounds(request, account)));
+        new ServiceAccount(account.namespace(), account.name()), account.uid(),
+        List.copyOf(request.spec().audiences()), Duration.ofSeconds(seconds), bounds(request, account)));
     answer(call, request, account, seconds, issued);
   }
 
-  private void answer(
-      ApiCall call, ObjectNode request, ObjectNode account, long seconds, TokenIssuer.Issued issued) {
-    var metadata = Metadata.of(request);
-    metadata.put("name", Metadata.name(account)).put("namespace", Metadata.namespace(account));
-    metadata.put("uid", Metadata.uid(account)).put("creationTimestamp", Times.seconds(clock.instant()));
-    var audiences = issuer.audiences(audiences(request));
-    audiences.forEach(request.withObjectProperty("spec").put("expirationSeconds", seconds).putArray("audiences")::add);
-    request.putObject("status").put("token", issued.token())
-        .put("expirationTimestamp", issued.expiration().toString());
-    call.reply(201, request);
+  private void answer(ApiCall call, TokenRequest request, ApiObject account, long seconds, TokenIssuer.Issued issued) {
+    request.editMetadata().setName(account.name()).setNamespace(account.namespace()).setUid(account.uid())
+        .setCreationTimestamp(clock.instant());
+    request.editSpec().setExpirationSeconds(seconds)
+        .setAudiences(issuer.audiences(List.copyOf(request.spec().audiences())));
+    request.setStatus(
+        TokenRequestStatus.empty().setToken(issued.token()).setExpirationTimestampText(issued.expiration().toString()));
+    call.reply(201, request.json());
   }
 
   private static void checkName(String given, String account) {
@@ -97,14 +97,14 @@ final class TokenEndpoint implements Endpoint {
     }
   }
 
-  private static void check(long seconds, ObjectNode account) {
+  private static void check(long seconds) {
     var errors = new ArrayList<FieldError>();
     if (seconds < Limits.TOKEN_LIFETIME_MIN.toSeconds()) {
-      errors.add(FieldError.invalid("spec.expirationSeconds", account.numberNode(seconds),
+      errors.add(FieldError.invalid("spec.expirationSeconds", LongNode.valueOf(seconds),
           "may not specify a duration less than 10 minutes"));
     }
     if (seconds > LIFETIME_SECONDS_MAX) {
-      errors.add(FieldError.invalid("spec.expirationSeconds", account.numberNode(seconds),
+      errors.add(FieldError.invalid("spec.expirationSeconds", LongNode.valueOf(seconds),
           "may not specify a duration larger than 2^32 seconds"));
     }
     if (!errors.isEmpty()) {
@@ -112,20 +112,14 @@ final class TokenEndpoint implements Endpoint {
     }
   }
 
-  private static List<String> audiences(ObjectNode request) {
-    var audiences = new ArrayList<String>();
-    request.path("spec").path("audiences").forEach(each -> audiences.add(each.asText()));
-    return audiences;
-  }
-
-  private List<Bound> bounds(ObjectNode request, ObjectNode account) {
-    var reference = request.path("spec").path("boundObjectRef");
-    if (!reference.isObject()) {
+  private List<Bound> bounds(TokenRequest request, ApiObject account) {
+    var reference = request.spec().boundObjectRef();
+    if (!reference.isPresent()) {
       return List.of();
     }
-    var kind = reference.path("kind").asText("");
+    var kind = reference.kind();
     var plural = BINDABLE.get(kind);
-    var version = reference.path("apiVersion").asText("");
+    var version = reference.apiVersion();
     if (version.indexOf('/') != version.lastIndexOf('/')) {
       version = ""; // Kubernetes ignores a malformed one
     }
@@ -133,35 +127,33 @@ final class TokenEndpoint implements Endpoint {
       throw Refusals.badRequest(
           "cannot bind token to object of type " + (version.contains("/") ? "" : "/") + version + ", Kind=" + kind);
     }
-    var name = reference.path("name").asText("");
+    var name = reference.name();
     var problems = Names.pathSegment(name);
     if (name.isEmpty() || !problems.isEmpty()) {
       throw Refusals.badRequest(name.isEmpty() ? "Name parameter required."
           : "Name parameter invalid: \"" + name + "\": " + String.join(";", problems));
     }
-    var object = lookup.read("", plural, kind.equals("Node") ? "" : Metadata.namespace(account), name)
-        .orElseThrow(() -> Refusals.notFound("", plural, name));
-    var uid = reference.path("uid").asText("");
-    if (!uid.isEmpty() && !uid.equals(Metadata.uid(object))) {
+    var object = lookup.read("", plural, kind.equals("Node") ? "" : account.namespace(), name)
+        .map(ApiObject::of).orElseThrow(() -> Refusals.notFound("", plural, name));
+    var uid = reference.uid();
+    if (!uid.isEmpty() && !uid.equals(object.uid())) {
       throw Refusals.conflict("", plural, name, ("the UID in the bound object reference (%s) does not match the UID in"
           + " record. The object might have been deleted and then recreated").formatted(uid));
     }
-    var runsAs = object.path("spec").path("serviceAccountName").asText("");
-    if (kind.equals("Pod") && !runsAs.equals(Metadata.name(account))) {
+    if (kind.equals("Pod") && !Pod.of(object.json()).spec().serviceAccountName().equals(account.name())) {
       throw Refusals.badRequest(("cannot bind token for serviceaccount \"%s\" to pod running with different"
-          + " serviceaccount name.").formatted(Metadata.name(account)));
+          + " serviceaccount name.").formatted(account.name()));
     }
     return bounds(kind, object);
   }
 
   /** A pod's token is bound to its node as well. */
-  private List<Bound> bounds(String kind, ObjectNode object) {
+  private List<Bound> bounds(String kind, ApiObject object) {
     var bounds = new ArrayList<Bound>();
-    bounds.add(new Bound(kind, Metadata.name(object), Metadata.uid(object)));
-    JsonNode node = object.path("spec").path("nodeName");
-    if (kind.equals("Pod") && !node.asText("").isEmpty()) {
-      var uid = lookup.find("", "nodes", "", node.asText()).map(Metadata::uid).orElse("");
-      bounds.add(new Bound("Node", node.asText(), uid));
+    bounds.add(new Bound(kind, object.name(), object.uid()));
+    var node = kind.equals("Pod") ? Pod.of(object.json()).spec().nodeName() : "";
+    if (!node.isEmpty()) {
+      bounds.add(new Bound("Node", node, lookup.find(Node.TYPE, "", node).map(Node::uid).orElse("")));
     }
     return bounds;
   }

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.endpoint;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cache.Change;
 import dev.keelson.orchestrator.cache.Watch;
@@ -20,6 +19,8 @@ import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.table.Partial;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.meta.v1.PartialObjectMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -113,14 +114,14 @@ final class WatchEndpoint implements Endpoint {
   }
 
   private static ObjectNode bookmark(Served served, Form form, Bookmark bookmark) {
-    var object = JsonNodeFactory.instance.objectNode()
-        .put("kind", served.resource().kind()).put("apiVersion", served.resource().version().toString());
-    var metadata = object.putObject("metadata").put("resourceVersion", String.valueOf(bookmark.revision()));
-    metadata.putNull("creationTimestamp");
+    var object = PartialObjectMetadata.empty()
+        .setKind(served.resource().kind()).setApiVersion(served.resource().version().toString());
+    var metadata = object.editMetadata().setResourceVersion(String.valueOf(bookmark.revision()));
+    metadata.setNull(ObjectMeta.CREATION_TIMESTAMP_FIELD);
     if (bookmark.endOfState()) {
-      metadata.putObject("annotations").put("k8s.io/initial-events-end", "true");
+      metadata.editAnnotations().put("k8s.io/initial-events-end", "true");
     }
-    return form == Form.METADATA ? Partial.of(object) : object;
+    return form == Form.METADATA ? Partial.of(object.tree()) : object.tree();
   }
 
   /** A watch from a compacted or a future revision gets the error as an event. */

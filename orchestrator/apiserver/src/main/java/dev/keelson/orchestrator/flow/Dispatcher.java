@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.flow;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.flow.Claim.State;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,17 +32,17 @@ public final class Dispatcher {
   }
 
   /** Adds or changes a level. */
-  public synchronized void put(ObjectNode object) {
-    var spec = LevelSpec.of(object.path("spec"));
-    var level = levels.computeIfAbsent(Metadata.name(object), name -> new Level(name, spec));
+  public synchronized void put(PriorityLevelConfiguration object) {
+    var spec = LevelSpec.of(object.spec());
+    var level = levels.computeIfAbsent(object.name(), name -> new Level(name, spec));
     level.spec = spec;
     level.quiescing = false;
     share();
   }
 
   /** Mandatory levels stay in effect until their objects are created again. */
-  public synchronized void remove(ObjectNode object) {
-    var level = levels.get(Metadata.name(object));
+  public synchronized void remove(PriorityLevelConfiguration object) {
+    var level = levels.get(object.name());
     if (level != null && !FlowSchemas.isMandatory(level.name)) {
       level.quiescing = true;
       level.lendable = 0;

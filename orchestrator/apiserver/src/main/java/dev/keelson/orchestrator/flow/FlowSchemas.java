@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.flow;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
 import dev.keelson.orchestrator.user.User;
 import java.util.Comparator;
 import java.util.List;
@@ -13,23 +13,23 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Finds the schema of a request: the matching one with the lowest precedence. Any thread may read. */
 public final class FlowSchemas {
   /** No schema may precede that of the administrators, or they could be locked out. */
-  private static final Comparator<FlowSchema> ORDER =
-      Comparator.<FlowSchema, Boolean>comparing(schema -> !schema.name().equals(Flow.EXEMPT))
-          .thenComparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
+  private static final Comparator<FlowMatcher> ORDER =
+      Comparator.<FlowMatcher, Boolean>comparing(schema -> !schema.name().equals(Flow.EXEMPT))
+          .thenComparingInt(FlowMatcher::precedence).thenComparing(FlowMatcher::name);
 
-  private final Map<String, FlowSchema> schemas = new ConcurrentHashMap<>();
+  private final Map<String, FlowMatcher> schemas = new ConcurrentHashMap<>();
   private final Map<String, String> levels = new ConcurrentHashMap<>();
-  private final AtomicReference<List<FlowSchema>> ordered = new AtomicReference<>(List.of());
+  private final AtomicReference<List<FlowMatcher>> ordered = new AtomicReference<>(List.of());
 
-  public void put(ObjectNode schema) {
-    schemas.put(Metadata.name(schema), FlowSchema.of(schema));
+  public void put(FlowSchema schema) {
+    schemas.put(schema.name(), FlowMatcher.of(schema));
     order();
   }
 
   /** Mandatory schemas and levels stay in effect until their objects are created again. */
-  public void remove(ObjectNode schema) {
-    if (!isMandatory(Metadata.name(schema))) {
-      schemas.remove(Metadata.name(schema));
+  public void remove(FlowSchema schema) {
+    if (!isMandatory(schema.name())) {
+      schemas.remove(schema.name());
       order();
     }
   }
@@ -42,13 +42,13 @@ public final class FlowSchemas {
     ordered.set(schemas.values().stream().sorted(ORDER).toList());
   }
 
-  public void putLevel(ObjectNode level) {
-    levels.put(Metadata.name(level), Metadata.uid(level));
+  public void putLevel(PriorityLevelConfiguration level) {
+    levels.put(level.name(), level.uid());
   }
 
-  public void removeLevel(ObjectNode level) {
-    if (!isMandatory(Metadata.name(level))) {
-      levels.remove(Metadata.name(level));
+  public void removeLevel(PriorityLevelConfiguration level) {
+    if (!isMandatory(level.name())) {
+      levels.remove(level.name());
     }
   }
 

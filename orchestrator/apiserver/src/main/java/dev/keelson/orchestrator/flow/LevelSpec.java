@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.flow;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.flowcontrol.v1.LimitedPriorityLevelConfiguration;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfigurationSpec;
 import java.util.OptionalInt;
 
 /**
@@ -19,15 +20,16 @@ record LevelSpec(boolean exempt, int shares, int lendablePercent, OptionalInt bo
   private static final int HAND_MAX = 16;
 
   /** Values are clamped, because earlier versions stored them without a check. */
-  static LevelSpec of(JsonNode spec) {
-    boolean exempt = spec.path("type").asText().equals("Exempt");
-    var limits = spec.path(exempt ? "exempt" : "limited");
-    var borrowing = limits.path("borrowingLimitPercent");
-    var queuing = limits.path("limitResponse").path("queuing");
-    return new LevelSpec(exempt, Math.max(0, limits.path("nominalConcurrencyShares").asInt()),
-        Math.clamp(limits.path("lendablePercent").asInt(), 0, 100),
-        borrowing.isNumber() ? OptionalInt.of(Math.max(0, borrowing.asInt())) : OptionalInt.empty(),
-        queuing.path("queues").asInt(), Math.min(HAND_MAX, queuing.path("handSize").asInt()),
-        queuing.path("queueLengthLimit").asInt());
+  static LevelSpec of(PriorityLevelConfigurationSpec spec) {
+    boolean exempt = spec.type().equals("Exempt");
+    // An exempt level has a subset of the fields of a limited one.
+    var limits = exempt ? LimitedPriorityLevelConfiguration.of(spec.exempt().json()) : spec.limited();
+    var borrowing = limits.borrowingLimitPercent();
+    var queuing = limits.limitResponse().queuing();
+    return new LevelSpec(exempt, Math.max(0, limits.nominalConcurrencyShares().orElse(0)),
+        Math.clamp(limits.lendablePercent().orElse(0), 0, 100),
+        borrowing.isPresent() ? OptionalInt.of(Math.max(0, borrowing.getAsInt())) : OptionalInt.empty(),
+        queuing.queues(), Math.min(HAND_MAX, queuing.handSize()),
+        queuing.queueLengthLimit());
   }
 }

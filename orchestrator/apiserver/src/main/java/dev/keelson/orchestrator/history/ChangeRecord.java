@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.storage.Stored;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public record ChangeRecord(long revision, Operation operation, Author author, Su
 
     private static long created(ObjectNode object) {
       try {
-        return Times.parse(Metadata.text(object, "creationTimestamp")).getEpochSecond();
+        return Times.parse(ApiObject.of(object).metadata().creationTimestampText()).getEpochSecond();
       } catch (InvalidValue _) {
         return 0;
       }

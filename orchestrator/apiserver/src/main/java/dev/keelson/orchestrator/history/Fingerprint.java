@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
@@ -21,13 +22,12 @@ public final class Fingerprint {
 
   /** The parts of an object whose change is recorded. Shares its members with {@code object}. */
   static ObjectNode content(ObjectNode object, boolean withStatus, boolean withLease) {
-    var metadata = Trees.shallowCopy(object.path("metadata"));
-    metadata.remove(List.of("resourceVersion", "managedFields"));
-    if (!withLease && metadata.path("annotations").has(LEADER_ANNOTATION)) {
-      metadata.set("annotations", Trees.shallowCopy(metadata.path("annotations")).without(LEADER_ANNOTATION));
+    var metadata = ApiObject.of(object).metadata().shallowCopy().removeResourceVersion().removeManagedFields();
+    if (!withLease && metadata.annotations().containsKey(LEADER_ANNOTATION)) {
+      metadata.setAnnotations(metadata.annotations()).annotations().remove(LEADER_ANNOTATION); // the setter copies
     }
     var content = Trees.shallowCopy(object);
-    content.set("metadata", metadata);
+    content.set("metadata", metadata.json());
     content.remove(List.of("apiVersion", "kind")); // a client may update an object through another version
     return withStatus ? content : content.without("status");
   }

@@ -8,7 +8,10 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.selector.SelectableFields;
 import dev.keelson.orchestrator.table.Tables;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -23,25 +26,33 @@ public record BuiltInKind(
     String group,
     String kind,
     Defaults defaults,
-    KindRules rules,
+    KindRules<?> rules,
     SelectableFields fields,
     Tables table,
-    Strategy strategy,
+    Strategy<?> strategy,
     List<OtherVersion> others) {
+  static final Consumer<ApiObject> NO_DEFAULTS = _ -> {};
+
   /** A version that is served but not stored. */
   record OtherVersion(GroupVersion version, Conversion conversion, Defaults defaults) {}
 
   /** Only in the version that is stored. */
-  static BuiltInKind kind(
-      String group, String kind, Defaults defaults, KindRules rules, SelectableFields fields, Tables table,
-      Strategy strategy) {
-    return new BuiltInKind(group, kind, defaults, rules, fields, table, strategy, List.of());
+  static <T extends ApiObject> BuiltInKind kind(
+      ObjectType<T> type, Consumer<? super T> defaults, KindRules<?> rules, SelectableFields fields, Tables table,
+      Strategy<? super T> strategy) {
+    return new BuiltInKind(
+        type.group(), type.kind(), Defaults.of(type, defaults::accept), rules, fields, table, strategy, List.of());
   }
 
   /** Nothing is special about it. */
   static BuiltInKind plain(String group, String kind) {
     return new BuiltInKind(group, kind, Defaults.NONE, KindRules.NONE, SelectableFields.NAMES, Tables.PLAIN,
         Strategy.PLAIN, List.of());
+  }
+
+  /** Defaults the status to an empty one. Versions that are added afterwards inherit that. */
+  BuiltInKind withStatus() {
+    return new BuiltInKind(group, kind, Defaults.withStatus(defaults), rules, fields, table, strategy, others);
   }
 
   BuiltInKind version(String version, Conversion conversion) {

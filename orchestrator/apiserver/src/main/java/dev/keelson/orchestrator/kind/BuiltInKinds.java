@@ -3,11 +3,19 @@ package dev.keelson.orchestrator.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Kinds;
 import java.util.List;
@@ -33,9 +41,10 @@ public final class BuiltInKinds implements Kinds {
   @Override
   public void prepareCreate(Resource resource, ObjectNode object, User user) {
     BuiltInKind.of(resource).strategy().prepareCreate(object, user, release);
+    var view = ApiObject.of(object);
     // The only kind that Kubernetes names by itself.
-    if (resource.kind().equals("LimitRange") && Metadata.name(object).isEmpty() && release.atLeast(Release.V1_33)) {
-      Metadata.of(object).put("name", Metadata.uid(object));
+    if (resource.kind().equals("LimitRange") && view.name().isEmpty() && release.atLeast(Release.V1_33)) {
+      view.editMetadata().setName(view.uid());
     }
   }
 
@@ -48,17 +57,22 @@ public final class BuiltInKinds implements Kinds {
   public void prepareSubresource(
       Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {
     switch (resource.kind() + "/" + subresource) {
-      case "CertificateSigningRequest/approval" -> StatusUpdates.approval(object, old, now.get());
-      case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(object, old, now.get());
-      case "DaemonSet/status" -> TemplateGeneration.keep(object, old);
-      case "Deployment/status", "ReplicaSet/status" -> OffFeatures.dropOfReplicaStatus(object, old, release);
-      case "VolumeAttachment/status" -> OffFeatures.dropOfAttachmentStatus(object, old, release);
-      case "PersistentVolume/status" -> StatusUpdates.persistentVolume(object, old, now.get());
-      case "ResourceClaim/status" -> DeviceKinds.claimStatus(object, old, release);
-      case "Node/status" -> OffFeatures.dropOfNodeStatus(object, old, release);
-      case "Pod/status" -> PodStrategy.status(object, old, release);
-      case "Pod/binding" -> PodStrategy.binding(object, old, release);
-      case "Pod/resize" -> PodStrategy.resize(object, old, release);
+      case "CertificateSigningRequest/approval" ->
+          StatusUpdates.approval(CertificateSigningRequest.of(object), CertificateSigningRequest.of(old), now.get());
+      case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(
+          CertificateSigningRequest.of(object), CertificateSigningRequest.of(old), now.get());
+      case "DaemonSet/status" -> TemplateGeneration.keep(DaemonSet.of(object), DaemonSet.of(old));
+      case "Deployment/status", "ReplicaSet/status" ->
+          OffFeatures.dropOfReplicaStatus(ReplicaSet.of(object), ReplicaSet.of(old), release);
+      case "VolumeAttachment/status" ->
+          OffFeatures.dropOfAttachmentStatus(VolumeAttachment.of(object), VolumeAttachment.of(old), release);
+      case "PersistentVolume/status" ->
+          StatusUpdates.persistentVolume(PersistentVolume.of(object), PersistentVolume.of(old), now.get());
+      case "ResourceClaim/status" -> DeviceKinds.claimStatus(ResourceClaim.of(object), ResourceClaim.of(old), release);
+      case "Node/status" -> OffFeatures.dropOfNodeStatus(Node.of(object), Node.of(old), release);
+      case "Pod/status" -> PodStrategy.status(Pod.of(object), Pod.of(old), release);
+      case "Pod/binding" -> PodStrategy.binding(Pod.of(object), Pod.of(old), release);
+      case "Pod/resize" -> PodStrategy.resize(Pod.of(object), Pod.of(old), release);
       default -> { }
     }
   }
@@ -79,8 +93,8 @@ public final class BuiltInKinds implements Kinds {
   /** An earlier version of Keelson may have stored the template, and its workload must keep running. */
   private static boolean isFromTemplate(Resource resource, ObjectNode object) {
     return (PodTemplates.of(resource).isPresent() || resource.kind().equals("PersistentVolumeClaim"))
-        && object.path("metadata").path("ownerReferences").valueStream()
-            .anyMatch(owner -> owner.path("controller").asBoolean(false));
+        && ApiObject.of(object).metadata().ownerReferences().stream()
+            .anyMatch(owner -> owner.controller().orElse(false));
   }
 
   /** New events say more of themselves than those of the core group, which they are stored as. */
@@ -124,7 +138,7 @@ public final class BuiltInKinds implements Kinds {
   }
 
   private List<FieldError> beyondRules(Resource resource, ObjectNode object, JsonNode old) {
-    return BuiltInKind.of(resource).strategy().languages().errors(object, old, release);
+    return BuiltInKind.of(resource).strategy().errors(object, old, release);
   }
 
   private static List<FieldError> and(List<FieldError> errors, List<FieldError> more) {

@@ -1,15 +1,21 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.DeviceSelector;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceClassField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceSelectorField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceClaimField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceClaimSpecField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceClaimTemplateField;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimTemplate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Compiles the CEL selectors of device classes and claims, unless they are stored already. */
 final class DeviceSelectors {
@@ -20,38 +26,42 @@ final class DeviceSelectors {
 
   private DeviceSelectors() {}
 
-  static List<FieldError> ofClass(JsonNode deviceClass, JsonNode old, Release release) {
+  static List<FieldError> ofClass(DeviceClass deviceClass, DeviceClass old, Release release) {
     var errors = new ArrayList<FieldError>();
-    if (!deviceClass.at("/spec/selectors").equals(old.at("/spec/selectors"))) {
-      check(FieldValue.of(deviceClass, errors, release).at("spec"), old.findValuesAsText("expression"));
+    if (!deviceClass.spec().selectors().equals(old.spec().selectors())) {
+      check(DeviceClassField.of(FieldValue.of(deviceClass.json(), errors, release)).spec().selectors(),
+          old.spec().selectors().stream().map(selector -> selector.cel().expression()).toList());
     }
     return errors;
   }
 
-  static List<FieldError> ofClaim(JsonNode claim, JsonNode old, Release release) {
-    return ofRequests(claim, old, release, object -> object.at("spec"));
-  }
-
-  static List<FieldError> ofTemplate(JsonNode template, JsonNode old, Release release) {
-    return ofRequests(template, old, release, object -> object.at("spec", "spec"));
-  }
-
-  private static List<FieldError> ofRequests(
-      JsonNode object, JsonNode old, Release release, UnaryOperator<FieldValue> spec) {
+  static List<FieldError> ofClaim(ResourceClaim claim, ResourceClaim old, Release release) {
     var errors = new ArrayList<FieldError>();
-    if (!object.path("spec").equals(old.path("spec"))) {
-      first(ITEMS_MAX, spec.apply(FieldValue.of(object, errors, release)).at("devices", "requests")).forEach(each -> {
-        first(ALTERNATIVES_MAX, each.at("firstAvailable")).forEach(alternative -> check(alternative, List.of()));
-        check(each.at("exactly"), List.of());
-      });
+    if (!claim.spec().equals(old.spec())) {
+      requests(ResourceClaimField.of(FieldValue.of(claim.json(), errors, release)).spec());
     }
     return errors;
+  }
+
+  static List<FieldError> ofTemplate(ResourceClaimTemplate template, ResourceClaimTemplate old, Release release) {
+    var errors = new ArrayList<FieldError>();
+    if (!template.spec().equals(old.spec())) {
+      requests(ResourceClaimTemplateField.of(FieldValue.of(template.json(), errors, release)).spec().spec());
+    }
+    return errors;
+  }
+
+  private static void requests(ResourceClaimSpecField spec) {
+    spec.devices().requests().stream().limit(ITEMS_MAX).forEach(request -> {
+      request.firstAvailable().stream().limit(ALTERNATIVES_MAX).forEach(each -> check(each.selectors(), List.of()));
+      check(request.exactly().selectors(), List.of());
+    });
   }
 
   /** Stored expressions may use libraries of a later release than the emulated one. */
-  private static void check(FieldValue owner, List<String> stored) {
-    first(ITEMS_MAX, owner.at("selectors")).filter(selector -> selector.at("cel").present())
-        .map(selector -> selector.at("cel", "expression")).filter(text -> text.text().length() <= LENGTH_MAX)
+  private static void check(ListField<DeviceSelectorField> selectors, List<String> stored) {
+    selectors.stream().limit(ITEMS_MAX).filter(selector -> selector.cel().present())
+        .map(selector -> selector.cel().expression()).filter(text -> text.text().length() <= LENGTH_MAX)
         .filter(text -> !stored.contains(text.text())).forEach(DeviceSelectors::compile);
   }
 
@@ -63,9 +73,5 @@ final class DeviceSelectors {
     } catch (BadExpression wrong) {
       expression.invalid(wrong.text());
     }
-  }
-
-  private static Stream<FieldValue> first(int count, FieldValue list) {
-    return list.items().stream().limit(count);
   }
 }

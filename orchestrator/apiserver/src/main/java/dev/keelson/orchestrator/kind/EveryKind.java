@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.kind;
 
 import static dev.keelson.orchestrator.defaults.Defaults.withStatus;
+import static dev.keelson.orchestrator.kind.BuiltInKind.NO_DEFAULTS;
 import static dev.keelson.orchestrator.kind.BuiltInKind.kind;
 import static dev.keelson.orchestrator.kind.BuiltInKind.plain;
 import static dev.keelson.orchestrator.selector.SelectableFields.NAMES;
@@ -13,7 +14,6 @@ import dev.keelson.orchestrator.custom.validation.Subschemas;
 import dev.keelson.orchestrator.defaults.AdmissionDefaults;
 import dev.keelson.orchestrator.defaults.AutoscalingDefaults;
 import dev.keelson.orchestrator.defaults.ClusterDefaults;
-import dev.keelson.orchestrator.defaults.Defaults;
 import dev.keelson.orchestrator.defaults.WorkloadDefaults;
 import dev.keelson.orchestrator.rules.access.AccessRules;
 import dev.keelson.orchestrator.rules.network.NetworkRules;
@@ -28,6 +28,46 @@ import dev.keelson.orchestrator.table.NetworkColumns;
 import dev.keelson.orchestrator.table.StorageColumns;
 import dev.keelson.orchestrator.table.Tables;
 import dev.keelson.orchestrator.table.WorkloadColumns;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicyBinding;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingWebhookConfiguration;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
+import dev.keelson.orchestrator.types.networking.v1.Ingress;
+import dev.keelson.orchestrator.types.networking.v1.IngressClass;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Role;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.types.scheduling.v1.PriorityClass;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSINode;
+import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttributesClass;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,176 +81,190 @@ import java.util.stream.Stream;
  * conversions. Those of the core group are in {@link CoreKinds}.
  */
 final class EveryKind {
-  private static final String STORAGE = "storage.k8s.io";
-  private static final String NETWORKING = "networking.k8s.io";
-  private static final String RBAC = "rbac.authorization.k8s.io";
-  private static final String FLOW_CONTROL = "flowcontrol.apiserver.k8s.io";
-  private static final String ADMISSION = "admissionregistration.k8s.io";
-
-  private static final Strategy.Step POD_TEMPLATE = OffFeatures.ofPods("spec", "template", "spec");
 
   private static final List<BuiltInKind> WORKLOADS = List.of(
-      kind("apps", "ControllerRevision",
-          Defaults.NONE, WorkloadRules.CONTROLLER_REVISION, NAMES, WorkloadColumns.CONTROLLER_REVISION, Strategy.PLAIN)
+      kind(ControllerRevision.TYPE, NO_DEFAULTS, WorkloadRules.CONTROLLER_REVISION,
+          NAMES, WorkloadColumns.CONTROLLER_REVISION, Strategy.PLAIN)
           .version("apps/v1beta2", Conversion.NONE)
           .version("apps/v1beta1", Conversion.NONE),
-      kind("apps", "DaemonSet",
-          withStatus(TemplateGeneration::defaults), WorkloadRules.DAEMON_SET,
+      kind(DaemonSet.TYPE, TemplateGeneration::defaults, WorkloadRules.DAEMON_SET,
           NAMES, WorkloadColumns.DAEMON_SET,
-          Strategy.create(TemplateGeneration::begin)
-              .and(FirstStatus::daemonSet)
+          Strategy.of(DaemonSet.TYPE)
+              .create(TemplateGeneration::begin)
+              .create(FirstStatus::daemonSet)
               .update(TemplateGeneration::go)
-              .without(POD_TEMPLATE))
+              .template(set -> set.spec().template()))
+          .withStatus()
           .version("apps/v1beta2", Conversion.NONE)
           .version("extensions/v1beta1", Conversion.SELECTOR),
-      kind("apps", "Deployment",
-          withStatus(WorkloadDefaults::deployment), WorkloadRules.DEPLOYMENT,
-          NAMES, WorkloadColumns.DEPLOYMENT, Strategy.create(FirstStatus::empty).without(POD_TEMPLATE))
+      kind(Deployment.TYPE, WorkloadDefaults::deployment, WorkloadRules.DEPLOYMENT,
+          NAMES, WorkloadColumns.DEPLOYMENT,
+          Strategy.of(Deployment.TYPE)
+              .create(FirstStatus::empty)
+              .template(deployment -> deployment.spec().template()))
+          .withStatus()
           .version("apps/v1beta2", Conversion.NONE)
           .version("apps/v1beta1", Conversion.SELECTOR)
           .version("extensions/v1beta1", Conversion.SELECTOR),
-      kind("apps", "ReplicaSet",
-          withStatus(WorkloadDefaults::replicaSet), WorkloadRules.REPLICA_SET,
+      kind(ReplicaSet.TYPE, WorkloadDefaults::replicaSet, WorkloadRules.REPLICA_SET,
           SelectableFields.of("status.replicas=0"), WorkloadColumns.REPLICA_SET,
-          Strategy.create(FirstStatus::replicas).without(POD_TEMPLATE))
+          Strategy.of(ReplicaSet.TYPE).create(FirstStatus::replicaSet).template(set -> set.spec().template()))
+          .withStatus()
           .version("apps/v1beta2", Conversion.NONE)
           .version("extensions/v1beta1", Conversion.SELECTOR),
-      kind("apps", "StatefulSet",
-          withStatus(WorkloadDefaults::statefulSet), WorkloadRules.STATEFUL_SET,
+      kind(StatefulSet.TYPE, WorkloadDefaults::statefulSet, WorkloadRules.STATEFUL_SET,
           NAMES, WorkloadColumns.STATEFUL_SET,
-          Strategy.create(FirstStatus::statefulSet).without(OffFeatures::dropOfStatefulSet))
+          Strategy.of(StatefulSet.TYPE).create(FirstStatus::statefulSet).without(OffFeatures::dropOfStatefulSet))
+          .withStatus()
           .version("apps/v1beta2", Conversion.NONE)
           .version("apps/v1beta1", Conversion.SELECTOR),
-      kind("autoscaling", "HorizontalPodAutoscaler",
-          withStatus(AutoscalingDefaults::v2), PolicyRules.HORIZONTAL_POD_AUTOSCALER,
+      kind(HorizontalPodAutoscaler.TYPE, AutoscalingDefaults::v2, PolicyRules.HORIZONTAL_POD_AUTOSCALER,
           NAMES, CoreColumns.HORIZONTAL_POD_AUTOSCALER,
-          Strategy.create(FirstStatus::autoscaler).without(OffFeatures::dropOfAutoscaler))
-          .version("autoscaling/v1", Conversion.AUTOSCALER, withStatus(AutoscalingDefaults::v1)),
-      kind("batch", "CronJob",
-          withStatus(WorkloadDefaults::cronJob), WorkloadRules.CRON_JOB,
+          Strategy.of(HorizontalPodAutoscaler.TYPE)
+              .create(FirstStatus::autoscaler)
+              .without(OffFeatures::dropOfAutoscaler))
+          .withStatus()
+          .version("autoscaling/v1", Conversion.AUTOSCALER,
+              withStatus(object -> AutoscalingDefaults.v1(ApiObject.of(object)))),
+      kind(CronJob.TYPE, WorkloadDefaults::cronJob, WorkloadRules.CRON_JOB,
           NAMES, WorkloadColumns.CRON_JOB,
-          Strategy.create(FirstStatus::empty)
-              .without(OffFeatures.ofPods("spec", "jobTemplate", "spec", "template", "spec")))
+          Strategy.of(CronJob.TYPE)
+              .create(FirstStatus::empty)
+              .template(cronJob -> cronJob.spec().jobTemplate().spec().template()))
+          .withStatus()
           .version("batch/v1beta1", Conversion.NONE),
-      kind("batch", "Job",
-          withStatus(WorkloadDefaults::job), WorkloadRules.JOB,
+      kind(Job.TYPE, WorkloadDefaults::job, WorkloadRules.JOB,
           SelectableFields.of("status.successful:status.succeeded=0"), WorkloadColumns.JOB,
-          Strategy.create(JobSelector::generate).and(FirstStatus::empty).without(POD_TEMPLATE)));
+          Strategy.of(Job.TYPE)
+              .create(JobSelector::generate)
+              .create(FirstStatus::empty)
+              .template(job -> job.spec().template()))
+          .withStatus());
 
   private static final List<BuiltInKind> POLICY = List.of(
-      kind("policy", "PodDisruptionBudget",
-          Defaults.STATUS, PolicyRules.POD_DISRUPTION_BUDGET.withAnyFinalizers(),
-          NAMES, CoreColumns.POD_DISRUPTION_BUDGET, Strategy.create(FirstStatus::disruptionBudget))
+      kind(PodDisruptionBudget.TYPE, NO_DEFAULTS, PolicyRules.POD_DISRUPTION_BUDGET.withAnyFinalizers(),
+          NAMES, CoreColumns.POD_DISRUPTION_BUDGET,
+          Strategy.of(PodDisruptionBudget.TYPE).create(FirstStatus::disruptionBudget))
+          .withStatus()
           .version("policy/v1beta1", Conversion.NONE),
-      kind("scheduling.k8s.io", "PriorityClass",
-          ClusterDefaults::priorityClass, PolicyRules.PRIORITY_CLASS,
+      kind(PriorityClass.TYPE, ClusterDefaults::priorityClass, PolicyRules.PRIORITY_CLASS,
           NAMES, AccessColumns.PRIORITY_CLASS, Strategy.PLAIN),
-      kind("node.k8s.io", "RuntimeClass",
-          ClusterDefaults::runtimeClass, PolicyRules.RUNTIME_CLASS.withAnyFinalizers(),
+      kind(RuntimeClass.TYPE, ClusterDefaults::runtimeClass, PolicyRules.RUNTIME_CLASS.withAnyFinalizers(),
           NAMES, AccessColumns.RUNTIME_CLASS, Strategy.PLAIN),
-      kind("coordination.k8s.io", "Lease",
-          Defaults.NONE, PolicyRules.LEASE.withAnyFinalizers(),
-          NAMES, AccessColumns.LEASE, Strategy.PLAIN.without(OffFeatures::dropOfLease)));
+      kind(Lease.TYPE, NO_DEFAULTS, PolicyRules.LEASE.withAnyFinalizers(),
+          NAMES, AccessColumns.LEASE,
+          Strategy.of(Lease.TYPE).without(OffFeatures::dropOfLease)));
 
   private static final List<BuiltInKind> NETWORK = List.of(
-      kind("discovery.k8s.io", "EndpointSlice",
-          ClusterDefaults::endpointSlice, NetworkRules.ENDPOINT_SLICE,
-          NAMES, NetworkColumns.ENDPOINT_SLICE, Strategy.PLAIN.without(NetworkStrategies::slice))
+      kind(EndpointSlice.TYPE, ClusterDefaults::endpointSlice, NetworkRules.ENDPOINT_SLICE,
+          NAMES, NetworkColumns.ENDPOINT_SLICE,
+          Strategy.of(EndpointSlice.TYPE).without(NetworkStrategies::slice))
           .version("discovery.k8s.io/v1beta1", Conversion.NONE),
-      kind(NETWORKING, "IngressClass",
-          ClusterDefaults::ingressClass, NetworkRules.INGRESS_CLASS,
-          NAMES, NetworkColumns.INGRESS_CLASS, Strategy.PLAIN.without(NetworkStrategies::ingressClass)),
-      kind(NETWORKING, "Ingress",
-          withStatus(ClusterDefaults::ingress), NetworkRules.INGRESS,
-          NAMES, NetworkColumns.INGRESS, Strategy.create(FirstStatus::balanced))
+      kind(IngressClass.TYPE, ClusterDefaults::ingressClass, NetworkRules.INGRESS_CLASS,
+          NAMES, NetworkColumns.INGRESS_CLASS,
+          Strategy.of(IngressClass.TYPE).without(NetworkStrategies::ingressClass)),
+      kind(Ingress.TYPE, ClusterDefaults::ingress, NetworkRules.INGRESS,
+          NAMES, NetworkColumns.INGRESS,
+          Strategy.of(Ingress.TYPE).create(FirstStatus::ingress))
+          .withStatus()
           .version("networking.k8s.io/v1beta1", Conversion.INGRESS)
           .version("extensions/v1beta1", Conversion.INGRESS),
-      kind(NETWORKING, "IPAddress",
-          Defaults.NONE, NetworkRules.IP_ADDRESS,
+      kind(IPAddress.TYPE, NO_DEFAULTS, NetworkRules.IP_ADDRESS,
           SelectableFields.of("spec.parentRef.group", "spec.parentRef.resource", "spec.parentRef.name",
               "spec.parentRef.namespace"),
-          NetworkColumns.IP_ADDRESS,
-          Strategy.PLAIN)
+          NetworkColumns.IP_ADDRESS, Strategy.PLAIN)
           .version("networking.k8s.io/v1beta1", Conversion.NONE),
-      kind(NETWORKING, "ServiceCIDR",
-          Defaults.STATUS, NetworkRules.SERVICE_CIDR,
+      kind(ServiceCIDR.TYPE, NO_DEFAULTS, NetworkRules.SERVICE_CIDR,
           NAMES, NetworkColumns.SERVICE_CIDR,
-          Strategy.create(FirstStatus::empty))
+          Strategy.PLAIN.create(FirstStatus::empty))
+          .withStatus()
           .version("networking.k8s.io/v1beta1", Conversion.NONE),
-      kind(NETWORKING, "NetworkPolicy",
-          ClusterDefaults::networkPolicy, NetworkRules.NETWORK_POLICY,
-          NAMES, NetworkColumns.NETWORK_POLICY, Strategy.PLAIN.without(NetworkStrategies::policy))
+      kind(NetworkPolicy.TYPE, ClusterDefaults::networkPolicy, NetworkRules.NETWORK_POLICY,
+          NAMES, NetworkColumns.NETWORK_POLICY,
+          Strategy.of(NetworkPolicy.TYPE).without(NetworkStrategies::policy))
           .version("extensions/v1beta1", Conversion.NONE));
 
   private static final List<BuiltInKind> STORAGE_KINDS = List.of(
-      kind(STORAGE, "CSIDriver",
-          ClusterDefaults::csiDriver, StorageRules.CSI_DRIVER, NAMES, StorageColumns.CSI_DRIVER,
-          Strategy.PLAIN.without(OffFeatures::dropOfDriver)),
-      kind(STORAGE, "CSINode",
-          Defaults.NONE, StorageRules.CSI_NODE, NAMES, StorageColumns.CSI_NODE, Strategy.PLAIN),
-      kind(STORAGE, "CSIStorageCapacity",
-          Defaults.NONE, StorageRules.CSI_STORAGE_CAPACITY, NAMES, StorageColumns.CSI_STORAGE_CAPACITY, Strategy.PLAIN),
-      kind(STORAGE, "StorageClass",
-          ClusterDefaults::storageClass, StorageRules.STORAGE_CLASS,
+      kind(CSIDriver.TYPE, ClusterDefaults::csiDriver, StorageRules.CSI_DRIVER,
+          NAMES, StorageColumns.CSI_DRIVER,
+          Strategy.of(CSIDriver.TYPE).without(OffFeatures::dropOfDriver)),
+      kind(CSINode.TYPE, NO_DEFAULTS, StorageRules.CSI_NODE,
+          NAMES, StorageColumns.CSI_NODE, Strategy.PLAIN),
+      kind(CSIStorageCapacity.TYPE, NO_DEFAULTS, StorageRules.CSI_STORAGE_CAPACITY,
+          NAMES, StorageColumns.CSI_STORAGE_CAPACITY, Strategy.PLAIN),
+      kind(StorageClass.TYPE, ClusterDefaults::storageClass, StorageRules.STORAGE_CLASS,
           NAMES, StorageColumns.STORAGE_CLASS, Strategy.PLAIN),
-      kind(STORAGE, "VolumeAttachment",
-          Defaults.STATUS, StorageRules.VOLUME_ATTACHMENT, NAMES, StorageColumns.VOLUME_ATTACHMENT,
-          Strategy.create(FirstStatus::attachment)),
-      kind(STORAGE, "VolumeAttributesClass",
-          Defaults.NONE, StorageRules.VOLUME_ATTRIBUTES_CLASS,
+      kind(VolumeAttachment.TYPE, NO_DEFAULTS, StorageRules.VOLUME_ATTACHMENT,
+          NAMES, StorageColumns.VOLUME_ATTACHMENT,
+          Strategy.of(VolumeAttachment.TYPE).create(FirstStatus::attachment))
+          .withStatus(),
+      kind(VolumeAttributesClass.TYPE, NO_DEFAULTS, StorageRules.VOLUME_ATTRIBUTES_CLASS,
           NAMES, StorageColumns.VOLUME_ATTRIBUTES_CLASS, Strategy.PLAIN));
 
   private static final List<BuiltInKind> ACCESS = List.of(
-      kind("certificates.k8s.io", "CertificateSigningRequest",
-          Defaults.STATUS, AccessRules.CERTIFICATE_SIGNING_REQUEST,
+      kind(CertificateSigningRequest.TYPE, NO_DEFAULTS, AccessRules.CERTIFICATE_SIGNING_REQUEST,
           SelectableFields.of("spec.signerName"), AccessColumns.CERTIFICATE_SIGNING_REQUEST,
-          Strategy.create(Requester::sign).and(FirstStatus::empty).update(Requester::keep)),
-      kind(RBAC, "ClusterRoleBinding",
-          ClusterDefaults::binding, AccessRules.CLUSTER_ROLE_BINDING, NAMES, AccessColumns.BINDING, Strategy.PLAIN),
-      kind(RBAC, "ClusterRole",
-          Defaults.NONE, AccessRules.CLUSTER_ROLE, NAMES, Tables.PLAIN, Strategy.PLAIN),
-      kind(RBAC, "RoleBinding",
-          ClusterDefaults::binding, AccessRules.ROLE_BINDING, NAMES, AccessColumns.BINDING, Strategy.PLAIN),
-      kind(RBAC, "Role",
-          Defaults.NONE, AccessRules.ROLE, NAMES, Tables.PLAIN, Strategy.PLAIN),
-      kind(FLOW_CONTROL, "FlowSchema",
-          withStatus(ClusterDefaults::flowSchema), AccessRules.FLOW_SCHEMA,
-          NAMES, AccessColumns.FLOW_SCHEMA, Strategy.create(FirstStatus::empty)),
-      kind(FLOW_CONTROL, "PriorityLevelConfiguration",
-          withStatus(ClusterDefaults::priorityLevel), AccessRules.PRIORITY_LEVEL_CONFIGURATION,
-          NAMES, AccessColumns.PRIORITY_LEVEL_CONFIGURATION, Strategy.create(FirstStatus::empty)));
+          Strategy.of(CertificateSigningRequest.TYPE)
+              .createWithUser(Requester::sign)
+              .create(FirstStatus::empty)
+              .update(Requester::keep))
+          .withStatus(),
+      kind(ClusterRoleBinding.TYPE, binding -> ClusterDefaults.binding(RoleBinding.of(binding.json())),
+          AccessRules.CLUSTER_ROLE_BINDING,
+          NAMES, AccessColumns.BINDING, Strategy.PLAIN),
+      kind(ClusterRole.TYPE, NO_DEFAULTS, AccessRules.CLUSTER_ROLE,
+          NAMES, Tables.PLAIN, Strategy.PLAIN),
+      kind(RoleBinding.TYPE, ClusterDefaults::binding, AccessRules.ROLE_BINDING,
+          NAMES, AccessColumns.BINDING, Strategy.PLAIN),
+      kind(Role.TYPE, NO_DEFAULTS, AccessRules.ROLE,
+          NAMES, Tables.PLAIN, Strategy.PLAIN),
+      kind(FlowSchema.TYPE, ClusterDefaults::flowSchema, AccessRules.FLOW_SCHEMA,
+          NAMES, AccessColumns.FLOW_SCHEMA,
+          Strategy.PLAIN.create(FirstStatus::empty))
+          .withStatus(),
+      kind(PriorityLevelConfiguration.TYPE, ClusterDefaults::priorityLevel, AccessRules.PRIORITY_LEVEL_CONFIGURATION,
+          NAMES, AccessColumns.PRIORITY_LEVEL_CONFIGURATION,
+          Strategy.PLAIN.create(FirstStatus::empty))
+          .withStatus());
 
   private static final List<BuiltInKind> EXTENSIONS = List.of(
-      kind(ADMISSION, "MutatingWebhookConfiguration",
-          AdmissionDefaults::mutatingWebhooks, AccessRules.WEBHOOKS.withAnyFinalizers(),
-          NAMES, ExtensionColumns.WEBHOOKS, Strategy.PLAIN.check(ExpressionCheck::ofWebhooks)),
-      kind(ADMISSION, "ValidatingWebhookConfiguration",
-          AdmissionDefaults::validatingWebhooks, AccessRules.WEBHOOKS.withAnyFinalizers(),
-          NAMES, ExtensionColumns.WEBHOOKS, Strategy.PLAIN.check(ExpressionCheck::ofWebhooks)),
-      kind(ADMISSION, "ValidatingAdmissionPolicy",
-          withStatus(AdmissionDefaults::policy), AccessRules.ADMISSION_POLICY.withAnyFinalizers(),
+      kind(MutatingWebhookConfiguration.TYPE, AdmissionDefaults::mutatingWebhooks,
+          AccessRules.WEBHOOKS.withAnyFinalizers(),
+          NAMES, ExtensionColumns.WEBHOOKS,
+          Strategy.of(MutatingWebhookConfiguration.TYPE).check(ExpressionCheck::ofWebhooks)),
+      kind(ValidatingWebhookConfiguration.TYPE, AdmissionDefaults::validatingWebhooks,
+          AccessRules.WEBHOOKS.withAnyFinalizers(),
+          NAMES, ExtensionColumns.WEBHOOKS,
+          Strategy.of(ValidatingWebhookConfiguration.TYPE).check(ExpressionCheck::ofWebhooks)),
+      kind(ValidatingAdmissionPolicy.TYPE, AdmissionDefaults::policy,
+          AccessRules.ADMISSION_POLICY.withAnyFinalizers(),
           NAMES, ExtensionColumns.VALIDATING_ADMISSION_POLICY,
-          Strategy.create(FirstStatus::empty).check(PolicyExpressions::errors)),
-      kind(ADMISSION, "ValidatingAdmissionPolicyBinding",
-          AdmissionDefaults::binding, AccessRules.ADMISSION_POLICY_BINDING.withAnyFinalizers(),
+          Strategy.of(ValidatingAdmissionPolicy.TYPE).create(FirstStatus::empty).check(PolicyExpressions::errors))
+          .withStatus(),
+      kind(ValidatingAdmissionPolicyBinding.TYPE, AdmissionDefaults::binding,
+          AccessRules.ADMISSION_POLICY_BINDING.withAnyFinalizers(),
           NAMES, ExtensionColumns.ADMISSION_POLICY_BINDING, Strategy.PLAIN),
-      kind(ADMISSION, "MutatingAdmissionPolicy",
-          AdmissionDefaults::policy, AccessRules.MUTATING_POLICY.withAnyFinalizers(),
+      kind(MutatingAdmissionPolicy.TYPE,
+          policy -> AdmissionDefaults.policy(ValidatingAdmissionPolicy.of(policy.json())),
+          AccessRules.MUTATING_POLICY.withAnyFinalizers(),
           NAMES, ExtensionColumns.MUTATING_ADMISSION_POLICY,
-          Strategy.PLAIN.check(PolicyExpressions::ofMutating)),
-      kind(ADMISSION, "MutatingAdmissionPolicyBinding",
-          AdmissionDefaults::binding, AccessRules.MUTATING_POLICY_BINDING.withAnyFinalizers(),
+          Strategy.of(MutatingAdmissionPolicy.TYPE).check(PolicyExpressions::ofMutating)),
+      kind(MutatingAdmissionPolicyBinding.TYPE,
+          binding -> AdmissionDefaults.binding(ValidatingAdmissionPolicyBinding.of(binding.json())),
+          AccessRules.MUTATING_POLICY_BINDING.withAnyFinalizers(),
           NAMES, ExtensionColumns.ADMISSION_POLICY_BINDING, Strategy.PLAIN),
-      kind("apiextensions.k8s.io", "CustomResourceDefinition",
-          ClusterDefaults::definition, AccessRules.CUSTOM_RESOURCE_DEFINITION.withAnyFinalizers(),
+      kind(CustomResourceDefinition.TYPE, ClusterDefaults::definition,
+          AccessRules.CUSTOM_RESOURCE_DEFINITION.withAnyFinalizers(),
           NAMES, Tables.PLAIN,
-          Strategy.create(StoredVersions::begin)
+          Strategy.of(CustomResourceDefinition.TYPE)
+              .create(StoredVersions::begin)
               .update((definition, _) -> StoredVersions.go(definition))
               .without((definition, _, _) -> Subschemas.dropIgnoredItems(definition))
               .check(DefinitionCheck::errors)),
-      kind("apiregistration.k8s.io", "APIService",
-          withStatus(ClusterDefaults::apiService), AccessRules.API_SERVICE.withAnyFinalizers(),
-          NAMES, ExtensionColumns.API_SERVICE, Strategy.create(FirstStatus::apiService)));
+      kind(APIService.TYPE, ClusterDefaults::apiService, AccessRules.API_SERVICE.withAnyFinalizers(),
+          NAMES, ExtensionColumns.API_SERVICE,
+          Strategy.of(APIService.TYPE).create(FirstStatus::apiService))
+          .withStatus());
 
   /** They are answered, not stored. */
   private static final List<BuiltInKind> QUESTIONS = List.of(

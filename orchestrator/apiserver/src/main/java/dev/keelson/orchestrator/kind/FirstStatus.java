@@ -1,82 +1,113 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.defaults.Defaults;
 import dev.keelson.orchestrator.pod.QosClass;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscalerStatus;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerStatus;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.networking.v1.Ingress;
+import dev.keelson.orchestrator.types.networking.v1.IngressLoadBalancerStatus;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import java.util.List;
 
 /** The initial status of new objects. */
 public final class FirstStatus {
   private FirstStatus() {}
 
-  static void pod(ObjectNode pod) {
-    empty(pod).put("phase", "Pending").put("qosClass", QosClass.of(pod.path("spec")).text());
+  static void pod(Pod pod) {
+    pod.editStatus().setPhase(PodPhase.PENDING).setQosClassText(QosClass.of(pod.spec()).text());
   }
 
   /** A pod with scheduling gates gets that condition before the scheduler sees it. */
-  static void gate(ObjectNode pod, Release release) {
-    if (!pod.path("spec").path("schedulingGates").isEmpty()) {
-      empty(pod).withArrayProperty("conditions").addObject()
-          .putNull("lastProbeTime")
-          .put("lastTransitionTime",
-              release.atLeast(Release.V1_33) ? pod.path("metadata").path("creationTimestamp").textValue() : null)
-          .put("message", "Scheduling is blocked due to non-empty scheduling gates")
-          .put("reason", "SchedulingGated").put("status", "False").put("type", "PodScheduled");
+  static void gate(Pod pod, Release release) {
+    if (!pod.spec().schedulingGates().isEmpty()) {
+      var condition = PodCondition.empty();
+      condition.setNull(PodCondition.LAST_PROBE_TIME_FIELD);
+      if (release.atLeast(Release.V1_33) && pod.metadata().hasCreationTimestamp()) {
+        condition.setLastTransitionTimeText(pod.metadata().creationTimestampText());
+      } else {
+        condition.setNull(PodCondition.LAST_TRANSITION_TIME_FIELD);
+      }
+      condition.setMessage("Scheduling is blocked due to non-empty scheduling gates")
+          .setReason("SchedulingGated").setStatus("False").setType("PodScheduled");
+      pod.editStatus().editConditions().add(condition);
     }
   }
 
-  /** Of persistent volumes and their claims. */
-  static void volume(ObjectNode volume) {
-    empty(volume).put("phase", "Pending");
+  static void claim(PersistentVolumeClaim claim) {
+    claim.editStatus().setPhase(PersistentVolumeClaimPhase.PENDING);
   }
 
-  static void persistentVolume(ObjectNode volume) {
-    volume(volume);
-    empty(volume).set("lastPhaseTransitionTime", volume.path("metadata").get("creationTimestamp"));
+  static void persistentVolume(PersistentVolume volume) {
+    volume.editStatus().setPhase(PersistentVolumePhase.PENDING)
+        .setLastPhaseTransitionTimeText(volume.metadata().creationTimestampText());
   }
 
-  /** Of replica sets and replication controllers. */
-  static void replicas(ObjectNode set) {
-    empty(set).put("replicas", 0);
+  static void replicaSet(ReplicaSet set) {
+    set.editStatus().setReplicas(0);
   }
 
-  static void statefulSet(ObjectNode set) {
-    empty(set).put("replicas", 0).put("availableReplicas", 0);
+  static void replicationController(ReplicationController controller) {
+    controller.editStatus().setReplicas(0);
   }
 
-  static void daemonSet(ObjectNode set) {
-    empty(set).put("currentNumberScheduled", 0).put("numberMisscheduled", 0)
-        .put("desiredNumberScheduled", 0).put("numberReady", 0);
+  static void statefulSet(StatefulSet set) {
+    set.editStatus().setReplicas(0).setAvailableReplicas(0);
   }
 
-  static void disruptionBudget(ObjectNode budget) {
-    empty(budget).put("disruptionsAllowed", 0).put("currentHealthy", 0).put("desiredHealthy", 0).put("expectedPods", 0);
+  static void daemonSet(DaemonSet set) {
+    set.editStatus().setCurrentNumberScheduled(0).setNumberMisscheduled(0)
+        .setDesiredNumberScheduled(0).setNumberReady(0);
+  }
+
+  static void disruptionBudget(PodDisruptionBudget budget) {
+    budget.editStatus().setDisruptionsAllowed(0).setCurrentHealthy(0).setDesiredHealthy(0).setExpectedPods(0);
   }
 
   /** One that the server itself serves is available at once. */
-  public static void apiService(ObjectNode service) {
-    var status = empty(service);
-    if (!service.path("spec").hasNonNull("service")) {
-      status.putArray("conditions").addObject().put("type", "Available").put("status", "True")
-          .put("lastTransitionTime", service.path("metadata").path("creationTimestamp").asText())
-          .put("reason", "Local").put("message", "Local APIServices are always available");
+  public static void apiService(APIService service) {
+    var status = service.editStatus();
+    if (!service.spec().hasService()) {
+      status.setConditions(List.of(status.newCondition().setType("Available").setStatus("True")
+          .setLastTransitionTimeText(service.metadata().creationTimestampText())
+          .setReason("Local").setMessage("Local APIServices are always available")));
     }
   }
 
-  static void attachment(ObjectNode attachment) {
-    empty(attachment).put("attached", false);
+  static void attachment(VolumeAttachment attachment) {
+    attachment.editStatus().setAttached(false);
   }
 
-  static void autoscaler(ObjectNode autoscaler) {
-    empty(autoscaler).put("desiredReplicas", 0).putNull("currentMetrics");
+  static void autoscaler(HorizontalPodAutoscaler autoscaler) {
+    autoscaler.editStatus().setDesiredReplicas(0).setNull(HorizontalPodAutoscalerStatus.CURRENT_METRICS_FIELD);
   }
 
-  /** Of what a load balancer may lead to: services and ingresses. */
-  static void balanced(ObjectNode object) {
-    empty(object).putObject("loadBalancer");
+  static void service(Service service) {
+    service.editStatus().setLoadBalancer(LoadBalancerStatus.empty());
+  }
+
+  static void ingress(Ingress ingress) {
+    ingress.editStatus().setLoadBalancer(IngressLoadBalancerStatus.empty());
   }
 
   /** As it is if the client has given one. */
-  static ObjectNode empty(ObjectNode object) {
-    return object.withObjectProperty("status");
+  static void empty(ApiObject object) {
+    Defaults.STATUS.apply(object.tree());
   }
 }

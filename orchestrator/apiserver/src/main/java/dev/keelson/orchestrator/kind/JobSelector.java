@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.kind;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.value.Labels;
 
 /** Sets the selector of a Job to labels that no other job can have (batch strategy's generateSelector). */
@@ -27,26 +29,29 @@ final class JobSelector {
 
   private JobSelector() {}
 
-  static void markInheritedLabels(ObjectNode job) {
-    if (job.path("metadata").path("labels") instanceof ObjectNode labels) {
-      job.withObjectProperty("metadata").set("labels", new InheritedLabels(labels));
+  static void markInheritedLabels(Job job) {
+    if (job.metadata().labels().json() instanceof ObjectNode labels) {
+      job.metadata().tree().set(ObjectMeta.LABELS_FIELD, new InheritedLabels(labels));
     }
   }
 
-  static void generate(ObjectNode job) {
-    var spec = job.withObjectProperty("spec");
-    if (spec.path("manualSelector").asBoolean(false)) {
+  static void generate(Job job) {
+    var spec = job.editSpec();
+    if (spec.manualSelector().orElse(false)) {
       return;
     }
-    var name = job.path("metadata").path("name").asText("");
-    var uid = job.path("metadata").path("uid").asText("");
-    var labels = spec.withObjectProperty("template").withObjectProperty("metadata").withObjectProperty("labels");
-    labels.put(UID, uid).put(UID_BEFORE, uid).put(NAME, name).put(NAME_BEFORE, name);
-    var own = job.path("metadata").path("labels");
+    var name = job.name();
+    var uid = job.uid();
+    var labels = spec.editTemplate().editMetadata().editLabels();
+    labels.put(UID, uid);
+    labels.put(UID_BEFORE, uid);
+    labels.put(NAME, name);
+    labels.put(NAME_BEFORE, name);
+    var own = job.metadata().labels();
     // Kubernetes labels a Job that has no labels only after validation, so a bad name is no error of these labels.
-    if (own.isEmpty() ? Labels.value(name).isEmpty() : own instanceof InheritedLabels) {
-      job.withObjectProperty("metadata").set("labels", labels.deepCopy()); // the default of a Job's labels
+    if (own.isEmpty() ? Labels.value(name).isEmpty() : own.json() instanceof InheritedLabels) {
+      job.editMetadata().setLabels(labels); // the default of a Job's labels
     }
-    spec.withObjectProperty("selector").withObjectProperty("matchLabels").put(UID, uid);
+    spec.editSelector().editMatchLabels().put(UID, uid);
   }
 }

@@ -1,9 +1,13 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodAffinity;
+import dev.keelson.orchestrator.types.core.v1.PodAffinityTerm;
+import dev.keelson.orchestrator.types.meta.v1.LabelSelector;
+import dev.keelson.orchestrator.types.meta.v1.LabelSelectorRequirement;
+import dev.keelson.orchestrator.view.MapView;
 import java.util.List;
 
 /**
@@ -13,29 +17,29 @@ import java.util.List;
 final class MatchLabelKeys {
   private MatchLabelKeys() {}
 
-  static void merge(ObjectNode pod, Release release) {
-    var labels = pod.path("metadata").path("labels");
-    for (var kind : List.of("podAffinity", "podAntiAffinity")) {
-      var affinity = pod.path("spec").path("affinity").path(kind);
-      affinity.path("requiredDuringSchedulingIgnoredDuringExecution").forEach(term -> merge(term, labels));
-      affinity.path("preferredDuringSchedulingIgnoredDuringExecution")
-          .forEach(weighted -> merge(weighted.path("podAffinityTerm"), labels));
+  static void merge(Pod pod, Release release) {
+    var labels = pod.metadata().labels();
+    var affinity = pod.spec().affinity();
+    for (var terms : List.of(affinity.podAffinity(), PodAffinity.of(affinity.podAntiAffinity().json()))) {
+      terms.requiredDuringSchedulingIgnoredDuringExecution().forEach(term -> merge(term, labels));
+      terms.preferredDuringSchedulingIgnoredDuringExecution()
+          .forEach(weighted -> merge(weighted.podAffinityTerm(), labels));
     }
     if (release.has(Feature.SPREAD_SELECTOR_MERGE)) {
-      pod.path("spec").path("topologySpreadConstraints").forEach(constraint -> merge(constraint, labels));
+      pod.spec().topologySpreadConstraints()
+          .forEach(constraint -> require(constraint.labelSelector(), constraint.matchLabelKeys(), "In", labels));
     }
   }
 
-  private static void merge(JsonNode term, JsonNode labels) {
-    if (term.path("labelSelector") instanceof ObjectNode selector) {
-      require(selector, term.path("matchLabelKeys"), "In", labels);
-      require(selector, term.path("mismatchLabelKeys"), "NotIn", labels);
-    }
+  private static void merge(PodAffinityTerm term, MapView<String> labels) {
+    require(term.labelSelector(), term.matchLabelKeys(), "In", labels);
+    require(term.labelSelector(), term.mismatchLabelKeys(), "NotIn", labels);
   }
 
-  private static void require(ObjectNode selector, JsonNode keys, String operator, JsonNode labels) {
-    keys.valueStream().map(JsonNode::asText).filter(labels::has).forEach(key ->
-        selector.withArrayProperty("matchExpressions").addObject().put("key", key).put("operator", operator)
-            .putArray("values").add(labels.path(key)));
+  private static void require(LabelSelector selector, List<String> keys, String operator, MapView<String> labels) {
+    if (selector.isPresent()) {
+      keys.forEach(key -> labels.find(key).ifPresent(value -> selector.editMatchExpressions()
+          .add(LabelSelectorRequirement.empty().setKey(key).setOperator(operator).setValues(List.of(value)))));
+    }
   }
 }

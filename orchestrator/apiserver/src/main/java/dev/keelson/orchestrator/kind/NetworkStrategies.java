@@ -1,61 +1,61 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.allocate.CarryOver;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.value.Trees;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.networking.v1.IngressClass;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import java.util.stream.Stream;
 
-/** The changes that the server makes to Services, EndpointSlices, NetworkPolicies and IngressClasses. */
+/**
+ * The changes that the server makes to Services, EndpointSlices, NetworkPolicies and IngressClasses.
+ *
+ * <p>For 1.32, an empty protocol or scope means the default, as in earlier versions of Keelson. Kubernetes refuses it.
+ */
 final class NetworkStrategies {
   private NetworkStrategies() {}
 
   /** {@code deprecatedTopology} is read-only in v1. Endpoints that do not change keep what is stored. */
-  static void slice(ObjectNode slice, JsonNode old, Release release) {
-    slice.path("ports").forEach(port -> fillEmpty(port, "protocol", "TCP", release));
+  static void slice(EndpointSlice slice, EndpointSlice old, Release release) {
     if (release == Release.V1_32) {
+      slice.ports().stream().filter(port -> port.protocol() == Protocol.UNSET)
+          .forEach(port -> port.setProtocol(Protocol.TCP));
       return;
     }
-    boolean moved = differ(slice.path("endpoints"), old.path("endpoints"));
+    boolean moved = !slice.endpoints().equals(old.endpoints());
     if (moved) {
-      slice.path("endpoints").valueStream().filter(JsonNode::isObject)
-          .forEach(endpoint -> ((ObjectNode) endpoint).remove("deprecatedTopology"));
+      slice.endpoints().forEach(Endpoint::removeDeprecatedTopology);
     }
     // Kubernetes counts a change before it drops the field. Labels count because they name the Service.
-    if (!old.isMissingNode() && (moved || differ(slice.at("/metadata/labels"), old.at("/metadata/labels")))) {
-      Metadata.of(slice).put("generation", Metadata.generation(old) + 1);
+    if (old.isPresent() && (moved || !slice.metadata().labels().equals(old.metadata().labels()))) {
+      slice.editMetadata().setGeneration(old.metadata().generation() + 1);
     }
-  }
-
-  private static boolean differ(JsonNode items, JsonNode old) {
-    return !(items.isEmpty() && old.isEmpty()) && !Trees.same(items, old);
   }
 
   /** A Service that is no longer of type LoadBalancer loses the addresses of its load balancer. */
-  static void service(ObjectNode service, ObjectNode old) {
+  static void service(Service service, Service old) {
     CarryOver.complete(service, old);
-    if (!service.at("/spec/type").asText().equals("LoadBalancer")) {
-      FirstStatus.balanced(service);
+    if (service.spec().type() != ServiceType.LOAD_BALANCER) {
+      FirstStatus.service(service);
     }
   }
 
-  static void policy(ObjectNode policy, JsonNode old, Release release) {
-    for (var direction : List.of("ingress", "egress")) {
-      policy.path("spec").path(direction)
-          .forEach(rule -> rule.path("ports").forEach(port -> fillEmpty(port, "protocol", "TCP", release)));
+  static void policy(NetworkPolicy policy, NetworkPolicy old, Release release) {
+    if (release == Release.V1_32) {
+      Stream.concat(policy.spec().ingress().stream().flatMap(rule -> rule.ports().stream()),
+              policy.spec().egress().stream().flatMap(rule -> rule.ports().stream()))
+          .filter(port -> port.protocol() == Protocol.UNSET).forEach(port -> port.setProtocol(Protocol.TCP));
     }
   }
 
-  static void ingressClass(ObjectNode ingressClass, JsonNode old, Release release) {
-    fillEmpty(ingressClass.path("spec").path("parameters"), "scope", "Cluster", release);
-  }
-
-  /** Earlier versions of Keelson replaced an empty text with the default. Kubernetes refuses it. */
-  private static void fillEmpty(JsonNode struct, String field, String initial, Release release) {
-    if (release == Release.V1_32 && struct instanceof ObjectNode fields && fields.path(field).asText().isEmpty()) {
-      fields.put(field, initial);
+  static void ingressClass(IngressClass ingressClass, IngressClass old, Release release) {
+    var parameters = ingressClass.spec().parameters();
+    if (release == Release.V1_32 && parameters.isPresent() && parameters.scope().orElse("").isEmpty()) {
+      parameters.setScope("Cluster");
     }
   }
 }

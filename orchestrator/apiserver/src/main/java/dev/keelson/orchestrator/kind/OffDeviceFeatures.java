@@ -1,92 +1,106 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
-import java.util.List;
-import java.util.Map;
+import dev.keelson.orchestrator.types.resource.v1.AllocatedDeviceStatus;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.Device;
+import dev.keelson.orchestrator.types.resource.v1.DeviceAttribute;
+import dev.keelson.orchestrator.types.resource.v1.DeviceCapacity;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClaim;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClassSpec;
+import dev.keelson.orchestrator.types.resource.v1.DeviceRequestAllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.DeviceSubRequest;
+import dev.keelson.orchestrator.types.resource.v1.ExactDeviceRequest;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimTemplate;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSliceSpec;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Removes the fields of dynamic resource allocation whose feature gates are off, unless the old object uses them. */
 final class OffDeviceFeatures {
-  private static final Map<Feature, List<String>> OF_SLICES = Map.of(
-      Feature.DRA_PARTITIONABLE_DEVICES, List.of("spec/perDeviceNodeSelection", "spec/sharedCounters",
-          "spec/devices/*/consumesCounters", "spec/devices/*/nodeName", "spec/devices/*/nodeSelector",
-          "spec/devices/*/allNodes"),
-      Feature.DRA_DEVICE_TAINTS, List.of("spec/devices/*/taints"),
-      Feature.DRA_DEVICE_BINDING_CONDITIONS, List.of("spec/devices/*/bindsToNode", "spec/devices/*/bindingConditions",
-          "spec/devices/*/bindingFailureConditions"),
-      Feature.DRA_CONSUMABLE_CAPACITY,
-      List.of("spec/devices/*/allowMultipleAllocations", "spec/devices/*/capacity/*/requestPolicy"));
-  /** DRAListTypeAttributes and DRANodeAllocatableResources, which are off in every supported release. */
-  private static final List<String> ALPHA_OF_SLICES = List.of("spec/devices/*/attributes/*/ints",
-      "spec/devices/*/attributes/*/bools", "spec/devices/*/attributes/*/strings",
-      "spec/devices/*/attributes/*/versions", "spec/devices/*/nodeAllocatableResourceMappings");
-  private static final Map<Feature, List<String>> OF_CLAIMS = Map.of(Feature.DRA_CONSUMABLE_CAPACITY,
-      List.of("spec/devices/requests/*/exactly/capacity", "spec/devices/requests/*/firstAvailable/*/capacity"));
-  private static final String RESULTS = "status/allocation/devices/results/*/";
-  private static final Map<Feature, List<String>> OF_STATUSES = Map.of(
-      Feature.DRA_DEVICE_BINDING_CONDITIONS, List.of("status/allocation/allocationTimestamp",
-          RESULTS + "bindingConditions", RESULTS + "bindingFailureConditions"),
-      Feature.DRA_CONSUMABLE_CAPACITY,
-      List.of(RESULTS + "shareID", RESULTS + "consumedCapacity", "status/devices/*/shareID"));
-
   private OffDeviceFeatures() {}
 
-  static void ofClass(JsonNode deviceClass, JsonNode old, Release release) {
-    drop(Map.of(Feature.DRA_EXTENDED_RESOURCE, List.of("spec/extendedResourceName")), deviceClass, old, release);
+  static void ofClass(DeviceClass deviceClass, DeviceClass old, Release release) {
+    if (!release.has(Feature.DRA_EXTENDED_RESOURCE)) {
+      drop(deviceClass.spec(), old.spec(), spec -> Field.of(spec, DeviceClassSpec.EXTENDED_RESOURCE_NAME_FIELD));
+    }
   }
 
-  static void ofSlice(JsonNode slice, JsonNode old, Release release) {
-    drop(OF_SLICES, slice, old, release);
-    drop(ALPHA_OF_SLICES, slice, old);
+  static void ofSlice(ResourceSlice slice, ResourceSlice old, Release release) {
+    if (!release.has(Feature.DRA_PARTITIONABLE_DEVICES)) {
+      drop(slice.spec(), old.spec(), spec -> Stream.concat(
+          Field.of(spec, ResourceSliceSpec.PER_DEVICE_NODE_SELECTION_FIELD, ResourceSliceSpec.SHARED_COUNTERS_FIELD),
+          Field.ofEach(spec.devices().stream(), Device.CONSUMES_COUNTERS_FIELD, Device.NODE_NAME_FIELD,
+              Device.NODE_SELECTOR_FIELD, Device.ALL_NODES_FIELD)));
+    }
+    if (!release.has(Feature.DRA_DEVICE_TAINTS)) {
+      dropOfDevices(slice, old, device -> Field.of(device, Device.TAINTS_FIELD));
+    }
+    if (!release.has(Feature.DRA_DEVICE_BINDING_CONDITIONS)) {
+      dropOfDevices(slice, old, device -> Field.of(device,
+          Device.BINDS_TO_NODE_FIELD, Device.BINDING_CONDITIONS_FIELD, Device.BINDING_FAILURE_CONDITIONS_FIELD));
+    }
+    if (!release.has(Feature.DRA_CONSUMABLE_CAPACITY)) {
+      dropOfDevices(slice, old, device -> Stream.concat(Field.of(device, Device.ALLOW_MULTIPLE_ALLOCATIONS_FIELD),
+          Field.ofEach(device.capacity().values().stream(), DeviceCapacity.REQUEST_POLICY_FIELD)));
+    }
+    // DRANodeAllocatableResources and DRAListTypeAttributes are off in every supported release.
+    dropOfDevices(slice, old, device -> Stream.concat(Field.of(device, Device.NODE_ALLOCATABLE_RESOURCE_MAPPINGS_FIELD),
+        Field.ofEach(device.attributes().values().stream(), DeviceAttribute.INTS_FIELD, DeviceAttribute.BOOLS_FIELD,
+            DeviceAttribute.STRINGS_FIELD, DeviceAttribute.VERSIONS_FIELD)));
     nullDevices(slice, release);
   }
 
   /** 1.34 returns null for a slice without devices; later releases omit the field. */
-  static void nullDevices(JsonNode slice, Release release) {
-    if (!release.atLeast(Release.V1_35) && slice.path("spec") instanceof ObjectNode spec && !spec.has("devices")) {
-      spec.putNull("devices");
+  static void nullDevices(ResourceSlice slice, Release release) {
+    if (!release.atLeast(Release.V1_35) && slice.hasSpec() && !slice.spec().hasDevices()) {
+      slice.spec().setNull(ResourceSliceSpec.DEVICES_FIELD);
     }
   }
 
-  static void ofClaim(JsonNode claim, JsonNode old, Release release) {
-    drop(OF_CLAIMS, claim, old, release);
+  static void ofClaim(ResourceClaim claim, ResourceClaim old, Release release) {
+    ofRequests(claim.spec().devices(), old.spec().devices(), release);
   }
 
-  static void ofTemplate(JsonNode template, JsonNode old, Release release) {
-    ofClaim(template.path("spec"), old.path("spec"), release);
+  static void ofTemplate(ResourceClaimTemplate template, ResourceClaimTemplate old, Release release) {
+    ofRequests(template.spec().spec().devices(), old.spec().spec().devices(), release);
   }
 
-  static void ofClaimStatus(JsonNode claim, JsonNode old, Release release) {
-    drop(OF_STATUSES, claim, old, release);
-  }
-
-  private static void drop(Map<Feature, List<String>> fields, JsonNode object, JsonNode old, Release release) {
-    fields.forEach((feature, paths) -> {
-      if (!release.has(feature)) {
-        drop(paths, object, old);
-      }
-    });
-  }
-
-  private static void drop(List<String> paths, JsonNode object, JsonNode old) {
-    if (paths.stream().noneMatch(path -> owners(old, path).anyMatch(owner -> owner.has(field(path))))) {
-      paths.forEach(path -> owners(object, path).forEach(owner -> owner.remove(field(path))));
+  private static void ofRequests(DeviceClaim claim, DeviceClaim old, Release release) {
+    if (!release.has(Feature.DRA_CONSUMABLE_CAPACITY)) {
+      drop(claim.requests(), old.requests(), requests -> requests.stream().flatMap(request -> Stream.concat(
+          Field.of(request.exactly(), ExactDeviceRequest.CAPACITY_FIELD),
+          Field.ofEach(request.firstAvailable().stream(), DeviceSubRequest.CAPACITY_FIELD))));
     }
   }
 
-  private static String field(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
+  static void ofClaimStatus(ResourceClaim claim, ResourceClaim old, Release release) {
+    if (!release.has(Feature.DRA_DEVICE_BINDING_CONDITIONS)) {
+      drop(claim.status().allocation(), old.status().allocation(), allocation -> Stream.concat(
+          Field.of(allocation, AllocationResult.ALLOCATION_TIMESTAMP_FIELD),
+          Field.ofEach(allocation.devices().results().stream(), DeviceRequestAllocationResult.BINDING_CONDITIONS_FIELD,
+              DeviceRequestAllocationResult.BINDING_FAILURE_CONDITIONS_FIELD)));
+    }
+    if (!release.has(Feature.DRA_CONSUMABLE_CAPACITY)) {
+      drop(claim.status(), old.status(), status -> Stream.concat(
+          Field.ofEach(status.allocation().devices().results().stream(), DeviceRequestAllocationResult.SHARE_ID_FIELD,
+              DeviceRequestAllocationResult.CONSUMED_CAPACITY_FIELD),
+          Field.ofEach(status.devices().stream(), AllocatedDeviceStatus.SHARE_ID_FIELD)));
+    }
   }
 
-  /** The structs that may have the path's last field. A star stands for each item of a list or a map. */
-  private static Stream<ObjectNode> owners(JsonNode object, String path) {
-    var found = Stream.of(object);
-    for (var step : path.substring(0, path.lastIndexOf('/')).split("/", -1)) {
-      found = step.equals("*") ? found.flatMap(JsonNode::valueStream) : found.map(node -> node.path(step));
+  private static void dropOfDevices(ResourceSlice slice, ResourceSlice old, Function<Device, Stream<Field>> fields) {
+    drop(slice.spec(), old.spec(), spec -> spec.devices().stream().flatMap(fields));
+  }
+
+  /** All fields of a feature stay if the old object has any of them. */
+  private static <T> void drop(T now, T old, Function<T, Stream<Field>> fields) {
+    if (fields.apply(old).noneMatch(Field::isPresent)) {
+      fields.apply(now).filter(Field::isPresent).forEach(Field::remove);
     }
-    return found.filter(JsonNode::isObject).map(ObjectNode.class::cast);
   }
 }

@@ -1,9 +1,31 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetStatus;
+import dev.keelson.orchestrator.types.apps.v1.RollingUpdateStatefulSetStrategy;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.autoscaling.v2.HPAScalingRules;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.coordination.v1.LeaseSpec;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeSpec;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimSpec;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.core.v1.TypedLocalObjectReference;
+import dev.keelson.orchestrator.types.core.v1.TypedObjectReference;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriverSpec;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import dev.keelson.orchestrator.types.storage.v1.VolumeError;
+import dev.keelson.orchestrator.view.View;
 import java.util.List;
 
 /**
@@ -13,130 +35,118 @@ import java.util.List;
 final class OffFeatures {
   private OffFeatures() {}
 
-  /** Of persistent volumes and their claims. */
-  static void dropOfVolume(JsonNode volume, JsonNode old, Release release) {
+  static void dropOfVolume(PersistentVolume volume, PersistentVolume old, Release release) {
     if (!release.has(Feature.VOLUME_ATTRIBUTES_CLASS)) {
-      drop(volume.path("spec"), old.path("spec"), "volumeAttributesClassName");
+      drop(volume.spec(), old.spec(), PersistentVolumeSpec.VOLUME_ATTRIBUTES_CLASS_NAME_FIELD);
     }
   }
 
   /** A claim has its source in both fields. A source in another namespace needs a feature that is off. */
-  static void ofClaim(ObjectNode claim, JsonNode old, Release release) {
-    dropOfVolume(claim, old, release);
-    var before = old.path("spec");
+  static void ofClaim(PersistentVolumeClaim claim, PersistentVolumeClaim old, Release release) {
+    var spec = claim.spec();
+    var before = old.spec();
+    if (!release.has(Feature.VOLUME_ATTRIBUTES_CLASS)) {
+      drop(spec, before, PersistentVolumeClaimSpec.VOLUME_ATTRIBUTES_CLASS_NAME_FIELD);
+    }
     // Earlier versions of Keelson stored only the field that was sent, and the spec cannot change.
-    if (release == Release.V1_32 || before.has("dataSource") != before.has("dataSourceRef")
-        || !(claim.path("spec") instanceof ObjectNode spec)) {
+    if (release == Release.V1_32 || before.hasDataSource() != before.hasDataSourceRef()) {
       return;
     }
-    if (!spec.path("dataSourceRef").path("namespace").asText().isEmpty()) {
-      drop(spec, before, "dataSourceRef");
+    if (!spec.dataSourceRef().namespace().orElse("").isEmpty()) {
+      drop(spec, before, PersistentVolumeClaimSpec.DATA_SOURCE_REF_FIELD);
     }
-    var source = spec.path("dataSource");
+    var source = spec.dataSource();
     boolean known = List.of("/PersistentVolumeClaim", "snapshot.storage.k8s.io/VolumeSnapshot")
-        .contains(source.path("apiGroup").asText("") + "/" + source.path("kind").asText());
-    if (!known && !spec.has("dataSourceRef")) {
-      drop(spec, before, "dataSource");
+        .contains(source.apiGroup().orElse("") + "/" + source.kind());
+    if (!known && !spec.hasDataSourceRef()) {
+      drop(spec, before, PersistentVolumeClaimSpec.DATA_SOURCE_FIELD);
     }
-    if (spec.has("dataSource") && !spec.has("dataSourceRef")) {
-      spec.set("dataSourceRef", source.deepCopy());
-    } else if (!spec.has("dataSource") && spec.path("dataSourceRef") instanceof ObjectNode reference) {
-      spec.set("dataSource", reference.deepCopy().without("namespace"));
+    if (spec.hasDataSource() && !spec.hasDataSourceRef()) {
+      spec.setDataSourceRef(TypedObjectReference.of(source.json()).copy());
+    } else if (!spec.hasDataSource() && spec.hasDataSourceRef()) {
+      spec.setDataSource(TypedLocalObjectReference.of(spec.dataSourceRef().copy().removeNamespace().json()));
     }
   }
 
   /** Dynamic kubelet configuration was removed. */
-  static void dropOfNode(JsonNode node, JsonNode old, Release release) {
+  static void dropOfNode(Node node, Node old, Release release) {
     if (release != Release.V1_32) {
-      drop(node.path("spec"), old.path("spec"), "configSource");
-      drop(node.path("status"), old.path("status"), "config");
+      drop(node.spec(), old.spec(), NodeSpec.CONFIG_SOURCE_FIELD);
+      drop(node.status(), old.status(), NodeStatus.CONFIG_FIELD);
     }
   }
 
   /** CoordinatedLeaderElection. */
-  static void dropOfLease(JsonNode lease, JsonNode old, Release release) {
+  static void dropOfLease(Lease lease, Lease old, Release release) {
     if (release != Release.V1_32) {
-      List.of("strategy", "preferredHolder").forEach(field -> drop(lease.path("spec"), old.path("spec"), field));
+      drop(lease.spec(), old.spec(), LeaseSpec.STRATEGY_FIELD);
+      drop(lease.spec(), old.spec(), LeaseSpec.PREFERRED_HOLDER_FIELD);
     }
   }
 
   /** Of the references to its Secrets, a ServiceAccount keeps only the names. */
-  static void dropOfAccount(JsonNode account, JsonNode old, Release release) {
+  static void dropOfAccount(ServiceAccount account, ServiceAccount old, Release release) {
     if (release != Release.V1_32) {
-      account.path("secrets").forEach(secret -> ((ObjectNode) secret).retain("name"));
+      account.secrets().forEach(secret -> secret.tree().retain(ObjectReference.NAME_FIELD));
     }
   }
 
   /** Of CSI drivers. 1.32 keeps all of these fields, as earlier versions of Keelson did. */
-  static void dropOfDriver(JsonNode driver, JsonNode old, Release release) {
+  static void dropOfDriver(CSIDriver driver, CSIDriver old, Release release) {
     if (release == Release.V1_32) {
       return;
     }
-    drop(driver.path("spec"), old.path("spec"), "preventPodSchedulingIfMissing"); // VolumeLimitScaling
+    drop(driver.spec(), old.spec(), CSIDriverSpec.PREVENT_POD_SCHEDULING_IF_MISSING_FIELD); // VolumeLimitScaling
     if (!release.has(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)) {
-      drop(driver.path("spec"), old.path("spec"), "nodeAllocatableUpdatePeriodSeconds");
+      drop(driver.spec(), old.spec(), CSIDriverSpec.NODE_ALLOCATABLE_UPDATE_PERIOD_SECONDS_FIELD);
     }
     if (!release.has(Feature.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS)) {
-      drop(driver.path("spec"), old.path("spec"), "serviceAccountTokenInSecrets");
+      drop(driver.spec(), old.spec(), CSIDriverSpec.SERVICE_ACCOUNT_TOKEN_IN_SECRETS_FIELD);
     }
   }
 
   /** Of the status of VolumeAttachments; 1.32 keeps the field as with drivers. */
-  static void dropOfAttachmentStatus(JsonNode attachment, JsonNode old, Release release) {
+  static void dropOfAttachmentStatus(VolumeAttachment attachment, VolumeAttachment old, Release release) {
     if (release != Release.V1_32 && !release.has(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)) {
-      List.of("/status/attachError", "/status/detachError")
-          .forEach(error -> drop(attachment.at(error), old.at(error), "errorCode"));
+      drop(attachment.status().attachError(), old.status().attachError(), VolumeError.ERROR_CODE_FIELD);
+      drop(attachment.status().detachError(), old.status().detachError(), VolumeError.ERROR_CODE_FIELD);
     }
   }
 
   /** NodeDeclaredFeatures; 1.32 keeps the field as with drivers. */
-  static void dropOfNodeStatus(JsonNode node, JsonNode old, Release release) {
+  static void dropOfNodeStatus(Node node, Node old, Release release) {
     dropOfNode(node, old, release);
     if (release != Release.V1_32 && !release.has(Feature.NODE_DECLARED_FEATURES)) {
-      drop(node.path("status"), old.path("status"), "declaredFeatures");
+      drop(node.status(), old.status(), NodeStatus.DECLARED_FEATURES_FIELD);
     }
   }
 
   /** Of the status of Deployments and ReplicaSets. */
-  static void dropOfReplicaStatus(JsonNode owner, JsonNode old, Release release) {
+  static void dropOfReplicaStatus(ReplicaSet owner, ReplicaSet old, Release release) {
     if (!release.has(Feature.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS)) {
-      drop(owner.path("status"), old.path("status"), "terminatingReplicas");
+      drop(owner.status(), old.status(), ReplicaSetStatus.TERMINATING_REPLICAS_FIELD);
     }
   }
 
   /** MaxUnavailableStatefulSet, and those of its pods. */
-  static void dropOfStatefulSet(ObjectNode set, JsonNode old, Release release) {
-    var rolling = "/spec/updateStrategy/rollingUpdate";
-    drop(set.at(rolling), old.at(rolling), "maxUnavailable");
-    ofPods("spec", "template", "spec").apply(set, old, release);
+  static void dropOfStatefulSet(StatefulSet set, StatefulSet old, Release release) {
+    drop(set.spec().updateStrategy().rollingUpdate(), old.spec().updateStrategy().rollingUpdate(),
+        RollingUpdateStatefulSetStrategy.MAX_UNAVAILABLE_FIELD);
+    OffPodFeatures.dropOfSpec(set.spec().template().spec(), old.spec().template().spec(), release);
   }
 
   /** HPAConfigurableTolerance. */
-  static void dropOfAutoscaler(JsonNode autoscaler, JsonNode old, Release release) {
+  static void dropOfAutoscaler(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscaler old, Release release) {
     if (release.has(Feature.HPA_CONFIGURABLE_TOLERANCE)) {
       return;
     }
-    for (var rules : List.of("/spec/behavior/scaleUp", "/spec/behavior/scaleDown")) {
-      drop(autoscaler.at(rules), old.at(rules), "tolerance");
-    }
+    drop(autoscaler.spec().behavior().scaleUp(), old.spec().behavior().scaleUp(), HPAScalingRules.TOLERANCE_FIELD);
+    drop(autoscaler.spec().behavior().scaleDown(), old.spec().behavior().scaleDown(), HPAScalingRules.TOLERANCE_FIELD);
   }
 
-  /** @param path to the pod's spec in objects of a kind */
-  static Strategy.Step ofPods(String... path) {
-    return (object, old, release) -> OffPodFeatures.dropOfSpec(at(object, path), at(old, path), release);
-  }
-
-  private static JsonNode at(JsonNode object, String... path) {
-    var there = object;
-    for (var step : path) {
-      there = there.path(step);
-    }
-    return there;
-  }
-
-  private static void drop(JsonNode owner, JsonNode old, String field) {
-    if (owner instanceof ObjectNode object && object.has(field) && !old.has(field)) {
-      object.remove(field);
+  private static void drop(View owner, View old, String field) {
+    if (owner.json().has(field) && !old.json().has(field)) {
+      owner.tree().remove(field);
     }
   }
 }

@@ -15,16 +15,25 @@ import static dev.keelson.orchestrator.release.Feature.SELINUX_CHANGE_POLICY;
 import static dev.keelson.orchestrator.release.Feature.SUPPLEMENTAL_GROUPS_POLICY;
 import static dev.keelson.orchestrator.release.Feature.USER_NAMESPACES_SUPPORT;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.EnvVarSource;
+import dev.keelson.orchestrator.types.core.v1.Lifecycle;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodSecurityContext;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeMountStatus;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
+import dev.keelson.orchestrator.view.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,54 +47,57 @@ final class OffPodFeatures {
   private static final @Nullable Feature ALPHA = null;
 
   /** @param owners finds the objects that may have the field, in a spec or a status */
-  private record Gated(@Nullable Feature feature, Function<JsonNode, List<? extends JsonNode>> owners, String field) {
-    void drop(JsonNode now, JsonNode old, Release release) {
+  private record Gated<T>(@Nullable Feature feature, Function<T, List<? extends View>> owners, String field) {
+    void drop(T now, T old, Release release) {
       if (feature != null && release.has(feature)) {
         return;
       }
       for (var owner : owners.apply(now)) {
-        if (owner instanceof ObjectNode object && object.has(field)
-            && owners.apply(old).stream().noneMatch(each -> each.has(field))) {
-          object.remove(field);
+        if (owner.json().has(field) && owners.apply(old).stream().noneMatch(each -> each.json().has(field))) {
+          owner.tree().remove(field);
         }
       }
     }
   }
 
-  private static final List<Gated> OF_SPEC = List.of(
-      new Gated(IN_PLACE_POD_VERTICAL_SCALING, Containers::all, "resizePolicy"),
-      new Gated(USER_NAMESPACES_SUPPORT, List::of, "hostUsers"),
-      new Gated(SUPPLEMENTAL_GROUPS_POLICY, below(List::of, "securityContext"), "supplementalGroupsPolicy"),
-      new Gated(SELINUX_CHANGE_POLICY, below(List::of, "securityContext"), "seLinuxChangePolicy"),
-      new Gated(POD_LEVEL_RESOURCES, List::of, "resources"),
-      new Gated(DYNAMIC_RESOURCE_ALLOCATION, List::of, "resourceClaims"),
-      new Gated(DYNAMIC_RESOURCE_ALLOCATION, below(Containers::all, "resources"), "claims"),
-      new Gated(CONTAINER_RESTART_RULES, Containers::all, "restartPolicyRules"),
-      new Gated(ENV_FILES, below(Containers::all, "env", "valueFrom"), "fileKeyRef"),
-      new Gated(HOSTNAME_OVERRIDE, List::of, "hostnameOverride"),
-      new Gated(ALPHA, List::of, "schedulingGroup"),
-      new Gated(ALPHA, below(Containers::all, "lifecycle"), "stopSignal"),
-      new Gated(ALPHA, below(List::of, "volumes", "projected", "sources"), "clusterTrustBundle"),
-      new Gated(ALPHA, below(List::of, "volumes", "projected", "sources"), "podCertificate"));
+  private static final List<Gated<PodSpec>> OF_SPEC = List.of(
+      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, Containers::all, Container.RESIZE_POLICY_FIELD),
+      new Gated<>(USER_NAMESPACES_SUPPORT, List::of, PodSpec.HOST_USERS_FIELD),
+      new Gated<>(SUPPLEMENTAL_GROUPS_POLICY, spec -> List.of(spec.securityContext()),
+          PodSecurityContext.SUPPLEMENTAL_GROUPS_POLICY_FIELD),
+      new Gated<>(SELINUX_CHANGE_POLICY, spec -> List.of(spec.securityContext()),
+          PodSecurityContext.SE_LINUX_CHANGE_POLICY_FIELD),
+      new Gated<>(POD_LEVEL_RESOURCES, List::of, PodSpec.RESOURCES_FIELD),
+      new Gated<>(DYNAMIC_RESOURCE_ALLOCATION, List::of, PodSpec.RESOURCE_CLAIMS_FIELD),
+      new Gated<>(DYNAMIC_RESOURCE_ALLOCATION, spec -> below(Containers.all(spec), each -> List.of(each.resources())),
+          ResourceRequirements.CLAIMS_FIELD),
+      new Gated<>(CONTAINER_RESTART_RULES, Containers::all, Container.RESTART_POLICY_RULES_FIELD),
+      new Gated<>(ENV_FILES, OffPodFeatures::variableSources, EnvVarSource.FILE_KEY_REF_FIELD),
+      new Gated<>(HOSTNAME_OVERRIDE, List::of, PodSpec.HOSTNAME_OVERRIDE_FIELD),
+      new Gated<>(ALPHA, List::of, PodSpec.SCHEDULING_GROUP_FIELD),
+      new Gated<>(ALPHA, OffPodFeatures::lifecycles, Lifecycle.STOP_SIGNAL_FIELD),
+      new Gated<>(ALPHA, OffPodFeatures::projections, VolumeProjection.CLUSTER_TRUST_BUNDLE_FIELD),
+      new Gated<>(ALPHA, OffPodFeatures::projections, VolumeProjection.POD_CERTIFICATE_FIELD));
 
-  private static final List<Gated> OF_STATUS = List.of(
-      new Gated(IN_PLACE_POD_VERTICAL_SCALING, List::of, "resize"),
-      new Gated(IN_PLACE_POD_VERTICAL_SCALING, OffPodFeatures::statuses, "resources"),
-      new Gated(IN_PLACE_POD_VERTICAL_SCALING, OffPodFeatures::statuses, "allocatedResources"),
-      new Gated(SUPPLEMENTAL_GROUPS_POLICY, OffPodFeatures::statuses, "user"),
-      new Gated(POD_OBSERVED_GENERATION_TRACKING, List::of, "observedGeneration"),
-      new Gated(POD_OBSERVED_GENERATION_TRACKING, below(List::of, "conditions"), "observedGeneration"),
-      new Gated(DYNAMIC_RESOURCE_ALLOCATION, List::of, "resourceClaimStatuses"),
-      new Gated(IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING, List::of, "resources"),
-      new Gated(IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING, List::of, "allocatedResources"),
-      new Gated(RESOURCE_HEALTH_STATUS, OffPodFeatures::statuses, "allocatedResourcesStatus"),
-      new Gated(DRA_EXTENDED_RESOURCE, List::of, "extendedResourceClaimStatus"),
-      new Gated(ALPHA, List::of, "nodeAllocatableResourceClaimStatuses"),
-      new Gated(ALPHA, below(OffPodFeatures::statuses, "volumeMounts"), "volumeStatus"));
+  private static final List<Gated<PodStatus>> OF_STATUS = List.of(
+      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, List::of, PodStatus.RESIZE_FIELD),
+      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, OffPodFeatures::statuses, ContainerStatus.RESOURCES_FIELD),
+      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, OffPodFeatures::statuses, ContainerStatus.ALLOCATED_RESOURCES_FIELD),
+      new Gated<>(SUPPLEMENTAL_GROUPS_POLICY, OffPodFeatures::statuses, ContainerStatus.USER_FIELD),
+      new Gated<>(POD_OBSERVED_GENERATION_TRACKING, List::of, PodStatus.OBSERVED_GENERATION_FIELD),
+      new Gated<>(POD_OBSERVED_GENERATION_TRACKING, PodStatus::conditions, PodCondition.OBSERVED_GENERATION_FIELD),
+      new Gated<>(DYNAMIC_RESOURCE_ALLOCATION, List::of, PodStatus.RESOURCE_CLAIM_STATUSES_FIELD),
+      new Gated<>(IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING, List::of, PodStatus.RESOURCES_FIELD),
+      new Gated<>(IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING, List::of, PodStatus.ALLOCATED_RESOURCES_FIELD),
+      new Gated<>(RESOURCE_HEALTH_STATUS, OffPodFeatures::statuses, ContainerStatus.ALLOCATED_RESOURCES_STATUS_FIELD),
+      new Gated<>(DRA_EXTENDED_RESOURCE, List::of, PodStatus.EXTENDED_RESOURCE_CLAIM_STATUS_FIELD),
+      new Gated<>(ALPHA, List::of, PodStatus.NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUSES_FIELD),
+      new Gated<>(ALPHA, status -> below(statuses(status), ContainerStatus::volumeMounts),
+          VolumeMountStatus.VOLUME_STATUS_FIELD));
 
   private OffPodFeatures() {}
 
-  static void dropOfSpec(JsonNode spec, JsonNode old, Release release) {
+  static void dropOfSpec(PodSpec spec, PodSpec old, Release release) {
     if (release.atLeast(Release.V1_33)) {
       dropBareStopSignals(spec, old);
     }
@@ -95,76 +107,73 @@ final class OffPodFeatures {
     }
     // Earlier releases refuse these policies, and later ones have the feature.
     if (release == Release.V1_34 && withOwnPolicy(old).findAny().isEmpty()) {
-      withOwnPolicy(spec).forEach(container -> container.remove("restartPolicy"));
+      withOwnPolicy(spec).forEach(Container::removeRestartPolicy);
     }
   }
 
-  static void dropOfStatus(JsonNode status, JsonNode old, Release release) {
+  static void dropOfStatus(PodStatus status, PodStatus old, Release release) {
     OF_STATUS.forEach(gated -> gated.drop(status, old, release));
   }
 
   /** A lifecycle with nothing else goes too. Earlier versions left it empty, and such a template must not change. */
-  private static void dropBareStopSignals(JsonNode spec, JsonNode old) {
+  private static void dropBareStopSignals(PodSpec spec, PodSpec old) {
     for (var container : Containers.all(spec)) {
-      var lifecycle = container.path("lifecycle");
-      if (lifecycle.size() == 1 && lifecycle.has("stopSignal")
-          && Containers.all(old).stream().noneMatch(each -> each.path("lifecycle").equals(container.objectNode())
-              || each.path("lifecycle").has("stopSignal"))) {
-        container.remove("lifecycle");
+      var lifecycle = container.lifecycle();
+      if (lifecycle.json().size() == 1 && lifecycle.hasStopSignal()
+          && lifecycles(old).stream().noneMatch(each -> each.equals(Lifecycle.empty()) || each.hasStopSignal())) {
+        container.removeLifecycle();
       }
     }
   }
 
   /** Containers whose {@code restartPolicy} does not make them sidecars. */
-  private static Stream<ObjectNode> withOwnPolicy(JsonNode spec) {
-    var initial = Containers.initial(spec);
-    return Containers.all(spec).stream().filter(each -> each.has("restartPolicy"))
-        .filter(each -> !each.path("restartPolicy").asText().equals("Always") || !initial.contains(each));
+  private static Stream<Container> withOwnPolicy(PodSpec spec) {
+    var initial = spec.initContainers();
+    return Containers.all(spec).stream().filter(Container::hasRestartPolicy)
+        .filter(each -> !Containers.isSidecar(each) || !initial.contains(each));
   }
 
   /** Such volumes go as a whole, and their mounts too. */
-  private static void dropImageVolumes(JsonNode spec, JsonNode old) {
-    var names = spec.path("volumes").valueStream().filter(volume -> volume.has("image"))
-        .map(volume -> volume.path("name")).toList();
-    if (!names.isEmpty() && old.path("volumes").valueStream().noneMatch(volume -> volume.has("image"))) {
-      dropItems(spec, "volumes", volume -> volume.has("image"));
-      Containers.all(spec)
-          .forEach(container -> dropItems(container, "volumeMounts", mount -> names.contains(mount.path("name"))));
+  private static void dropImageVolumes(PodSpec spec, PodSpec old) {
+    var names = spec.volumes().stream().filter(Volume::hasImage).map(Volume::name).toList();
+    if (names.isEmpty() || old.volumes().stream().anyMatch(Volume::hasImage)) {
+      return;
     }
-  }
-
-  private static void dropItems(JsonNode owner, String field, Predicate<JsonNode> dropped) {
-    if (owner instanceof ObjectNode object && object.path(field) instanceof ArrayNode list) {
-      list.removeIf(dropped);
-      if (list.isEmpty()) {
-        object.remove(field);
+    spec.volumes().removeIf(Volume::hasImage);
+    if (spec.volumes().isEmpty()) {
+      spec.removeVolumes();
+    }
+    for (var container : Containers.all(spec)) {
+      container.volumeMounts().removeIf(mount -> names.contains(mount.name()));
+      if (container.volumeMounts().isEmpty()) {
+        container.removeVolumeMounts();
       }
     }
   }
 
-  private static List<JsonNode> statuses(JsonNode status) {
-    return Stream.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
-        .flatMap(list -> status.path(list).valueStream()).toList();
+  private static List<Lifecycle> lifecycles(PodSpec spec) {
+    return below(Containers.all(spec), container -> List.of(container.lifecycle()));
   }
 
-  /** Follows the fields from each of the owners, and into every item of a list. */
-  private static Function<JsonNode, List<? extends JsonNode>> below(
-      Function<JsonNode, List<? extends JsonNode>> owners, String... path) {
-    return root -> {
-      List<? extends JsonNode> level = owners.apply(root);
-      for (var field : path) {
-        var next = new ArrayList<JsonNode>();
-        for (var owner : level) {
-          var value = owner.path(field);
-          if (value.isArray()) {
-            value.forEach(next::add);
-          } else if (value.isObject()) {
-            next.add(value);
-          }
-        }
-        level = next;
-      }
-      return level;
-    };
+  private static List<EnvVarSource> variableSources(PodSpec spec) {
+    return below(below(Containers.all(spec), Container::env), variable -> List.of(variable.valueFrom()));
+  }
+
+  private static List<VolumeProjection> projections(PodSpec spec) {
+    return below(spec.volumes(), volume -> volume.projected().sources());
+  }
+
+  private static List<ContainerStatus> statuses(PodStatus status) {
+    var all = new ArrayList<>(status.containerStatuses());
+    all.addAll(status.initContainerStatuses());
+    all.addAll(status.ephemeralContainerStatuses());
+    return all;
+  }
+
+  /** A flatMap without a stream, because it runs for every write of a pod. */
+  private static <O, P> List<P> below(List<O> owners, Function<O, List<P>> parts) {
+    var all = new ArrayList<P>();
+    owners.forEach(owner -> all.addAll(parts.apply(owner)));
+    return all;
   }
 }

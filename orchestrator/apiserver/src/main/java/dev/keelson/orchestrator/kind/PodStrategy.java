@@ -1,131 +1,119 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.defaults.PodDefaults;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodIP;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.PodQOSClass;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** The changes that the server makes when a pod or one of its subresources is written. */
 final class PodStrategy {
-  private static final String OBSERVED = "observedGeneration";
-  private static final String GRACE = "terminationGracePeriodSeconds";
-  private static final List<String> LISTS = List.of("containers", "initContainers");
-
   /** Admission may have added resources to containers, so the pod's own are completed again. */
-  static final Strategy STRATEGY =
-      Strategy.create(PodDefaults::podLevelResources).and(FirstStatus::pod).without(PodStrategy::byRelease);
+  static final Strategy<Pod> STRATEGY = Strategy.of(Pod.TYPE)
+      .create(PodDefaults::podLevelResources).create(FirstStatus::pod).without(PodStrategy::byRelease);
 
   private PodStrategy() {}
 
-  private static void byRelease(ObjectNode pod, JsonNode old, Release release) {
-    OffPodFeatures.dropOfSpec(pod.path("spec"), old.path("spec"), release);
-    if (old.isMissingNode()) {
+  private static void byRelease(Pod pod, Pod old, Release release) {
+    OffPodFeatures.dropOfSpec(pod.spec(), old.spec(), release);
+    if (!old.isPresent()) {
       MatchLabelKeys.merge(pod, release);
       FirstStatus.gate(pod, release);
     }
   }
 
   /** Restores what clients may leave out: the QoS class, which is immutable, and observed generations. */
-  static void status(ObjectNode pod, ObjectNode old, Release release) {
-    var status = pod.withObjectProperty("status");
-    var before = old.path("status");
-    if (before.path("qosClass").isTextual() && status.path("qosClass").asText("").isEmpty()) {
-      status.set("qosClass", before.path("qosClass"));
+  static void status(Pod pod, Pod old, Release release) {
+    var status = pod.editStatus();
+    var before = old.status();
+    if (before.hasQosClass() && status.qosClass() == PodQOSClass.UNSET) {
+      status.setQosClassText(before.qosClassText());
     }
-    keepObserved(status, before);
+    if (status.observedGeneration() == 0 && before.hasObservedGeneration()) {
+      status.setObservedGeneration(before.observedGeneration());
+    }
     // Conditions of the same type are paired in their order.
-    var conditions = before.path("conditions").valueStream()
-        .collect(Collectors.groupingBy(each -> each.path("type"), Collectors.toCollection(ArrayDeque<JsonNode>::new)));
-    for (var condition : status.path("conditions")) {
-      var earlier = conditions.get(condition.path("type"));
-      if (earlier != null && !earlier.isEmpty()) {
-        keepObserved(condition, earlier.remove());
+    var conditions = before.conditions().stream()
+        .collect(Collectors.groupingBy(PodCondition::type, Collectors.toCollection(ArrayDeque<PodCondition>::new)));
+    for (var condition : status.conditions()) {
+      var earlier = conditions.get(condition.type());
+      var paired = earlier == null || earlier.isEmpty() ? PodCondition.ABSENT : earlier.remove();
+      if (condition.observedGeneration() == 0 && paired.hasObservedGeneration()) {
+        condition.setObservedGeneration(paired.observedGeneration());
       }
     }
     OffPodFeatures.dropOfStatus(status, before, release);
   }
 
   /** The defaults that depend on the release. */
-  static void defaults(ObjectNode pod, Release release) {
-    var status = pod.withObjectProperty("status");
+  static void defaults(Pod pod, Release release) {
+    var status = pod.editStatus();
     if (release.atLeast(Release.V1_33)) {
       addresses(status);
-      if (pod.path("spec").path(GRACE).asLong() < 0) {
-        pod.withObjectProperty("spec").put(GRACE, 1);
+      if (pod.spec().terminationGracePeriodSeconds().orElse(0) < 0) {
+        pod.editSpec().setTerminationGracePeriodSeconds(1);
       }
-    } else if (status.path("phase").asText("").isEmpty()) {
-      status.put("phase", "Pending");
+    } else if (status.phase() == PodPhase.UNSET) {
+      status.setPhase(PodPhase.PENDING);
     }
   }
 
   /** {@code podIP} is the first of {@code podIPs}. If they differ it wins, because older clients know only it. */
-  private static void addresses(ObjectNode status) {
-    var single = status.path("podIP").asText("");
-    var first = status.path("podIPs").path(0).path("ip").asText("");
+  private static void addresses(PodStatus status) {
+    var single = status.podIP();
+    var first = status.podIPs().isEmpty() ? "" : status.podIPs().getFirst().ip();
     if (single.isEmpty() && !first.isEmpty()) {
-      status.put("podIP", first);
+      status.setPodIP(first);
     } else if (!single.equals(first)) {
-      status.putArray("podIPs").addObject().put("ip", single);
-    }
-  }
-
-  private static void keepObserved(JsonNode now, JsonNode old) {
-    if (now instanceof ObjectNode object && object.path(OBSERVED).asLong(0) == 0 && old.has(OBSERVED)) {
-      object.set(OBSERVED, old.path(OBSERVED));
+      status.setPodIPs(List.of(PodIP.empty().setIp(single)));
     }
   }
 
   /** Since 1.35 a pod takes the labels of its binding, and loses its nomination. */
-  static void binding(ObjectNode pod, ObjectNode old, Release release) {
+  static void binding(Pod pod, Pod old, Release release) {
     if (!release.has(Feature.POD_TOPOLOGY_LABELS_ADMISSION)) {
-      Metadata.keep(pod, old, "labels");
+      pod.editMetadata().setLabels(old.metadata().labels());
     }
     if (release.has(Feature.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING)) {
-      pod.withObjectProperty("status").remove("nominatedNodeName");
+      pod.editStatus().removeNominatedNodeName();
     }
   }
 
   /** Discards changes to anything but resources. Validation refuses containers that are added, removed or renamed. */
-  static void resize(ObjectNode pod, ObjectNode old, Release release) {
+  static void resize(Pod pod, Pod old, Release release) {
     if (!release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {
       return;
     }
-    var desired = pod.path("spec");
-    if (LISTS.stream().anyMatch(list -> desired.path(list).size() != old.path("spec").path(list).size())) {
+    var desired = pod.spec();
+    if (desired.containers().size() != old.spec().containers().size()
+        || desired.initContainers().size() != old.spec().initContainers().size()) {
       return;
     }
-    var spec = old.withObjectProperty("spec").deepCopy();
-    for (var list : LISTS) {
-      if (!names(desired.path(list)).equals(names(spec.path(list)))) {
-        take(spec, desired, list);
-        continue;
-      }
-      for (int i = 0; i < spec.path(list).size(); i++) {
-        take((ObjectNode) spec.path(list).get(i), desired.path(list).get(i), "resources", "resizePolicy");
-      }
-    }
+    var spec = old.spec().copy();
+    spec.setContainers(resized(spec.containers(), desired.containers()));
+    spec.setInitContainers(resized(spec.initContainers(), desired.initContainers()));
     if (release.has(Feature.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING)) {
-      take(spec, desired, "resources");
+      spec.setResources(desired.resources());
     }
-    pod.set("spec", spec);
+    pod.setSpec(spec);
   }
 
-  private static List<JsonNode> names(JsonNode containers) {
-    return containers.valueStream().map(container -> container.path("name")).toList();
-  }
-
-  private static void take(ObjectNode object, JsonNode from, String... fields) {
-    for (var field : fields) {
-      if (from.has(field)) {
-        object.set(field, from.path(field));
-      } else {
-        object.remove(field);
+  private static List<Container> resized(List<Container> containers, List<Container> desired) {
+    for (int i = 0; i < containers.size(); i++) {
+      var wanted = desired.get(i);
+      if (!wanted.name().equals(containers.get(i).name())) {
+        return desired;
       }
+      containers.get(i).setResources(wanted.resources()).setResizePolicy(wanted.resizePolicy());
     }
+    return containers;
   }
 }

@@ -1,24 +1,23 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionStatus;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
 
 /** Records all versions in which objects of a custom kind may be stored. */
 final class StoredVersions {
-  private static final String FIELD = "storedVersions";
-
   private StoredVersions() {}
 
-  static void begin(ObjectNode definition) {
-    var status = definition.putObject("status").putNull("conditions");
-    status.putObject("acceptedNames").put("plural", "").put("kind", "");
-    status.putArray(FIELD);
-    go(definition);
+  static void begin(CustomResourceDefinition definition) {
+    var status = CustomResourceDefinitionStatus.empty();
+    status.setNull(CustomResourceDefinitionStatus.CONDITIONS_FIELD);
+    status.editAcceptedNames().setPlural("").setKind("");
+    go(definition.setStatus(status));
   }
 
-  static void go(ObjectNode definition) {
-    var stored = definition.withObjectProperty("status").withArrayProperty(FIELD);
-    definition.path("spec").path("versions").valueStream().filter(version -> version.path("storage").asBoolean())
-        .findFirst().map(version -> version.path("name"))
-        .filter(name -> stored.valueStream().noneMatch(name::equals)).ifPresent(stored::add);
+  static void go(CustomResourceDefinition definition) {
+    var stored = definition.editStatus().editStoredVersions();
+    definition.spec().versions().stream().filter(CustomResourceDefinitionVersion::storage).findFirst()
+        .map(CustomResourceDefinitionVersion::name).filter(name -> !stored.contains(name)).ifPresent(stored::add);
   }
 }

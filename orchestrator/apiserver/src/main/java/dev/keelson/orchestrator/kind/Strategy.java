@@ -5,10 +5,14 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The changes that the server makes when an object of a kind is written (the strategies of Kubernetes' registry).
@@ -16,59 +20,80 @@ import java.util.function.Consumer;
  * @param off drops fields of features that are off, which the old object does not have either
  * @param creation sets what a new object begins with
  * @param change restores what an update cannot change silently
- * @param languages checks what is written in a language of its own: schemas, expressions; the old object is missing
+ * @param languages checks what is written in a language of its own: schemas, expressions; the old object is absent
  *     when there is none
  */
-record Strategy(
-    Step off,
-    BiConsumer<ObjectNode, User> creation,
-    BiConsumer<ObjectNode, ObjectNode> change,
-    Languages languages) {
+record Strategy<T extends ApiObject>(
+    Function<JsonNode, T> view,
+    Step<T> off,
+    BiConsumer<T, User> creation,
+    BiConsumer<T, T> change,
+    Languages<T> languages) {
   /** A change that depends on the release. */
-  interface Step {
-    /** The old object is missing when the object is created. */
-    void apply(ObjectNode object, JsonNode old, Release release);
+  interface Step<T> {
+    /** The old object is absent when the object is created. */
+    void apply(T object, T old, Release release);
   }
 
-  interface Languages {
-    List<FieldError> errors(ObjectNode object, JsonNode old, Release release);
+  interface Languages<T> {
+    List<FieldError> errors(T object, T old, Release release);
   }
 
   /** Objects are stored as they come. */
-  static final Strategy PLAIN = new Strategy((_, _, _) -> {}, (_, _) -> {}, (_, _) -> {}, (_, _, _) -> List.of());
+  static final Strategy<ApiObject> PLAIN = plain(ApiObject::of);
 
-  static Strategy create(Consumer<ObjectNode> creation) {
-    return create((object, _) -> creation.accept(object));
+  /** Without any steps yet. */
+  static <T extends ApiObject> Strategy<T> of(ObjectType<T> type) {
+    return plain(type::view);
+  }
+
+  private static <T extends ApiObject> Strategy<T> plain(Function<JsonNode, T> view) {
+    return new Strategy<>(view, (_, _, _) -> {}, (_, _) -> {}, (_, _) -> {}, (_, _, _) -> List.of());
+  }
+
+  /** Adds a step after those that it has. */
+  Strategy<T> create(Consumer<T> step) {
+    return createWithUser((object, _) -> step.accept(object));
   }
 
   /** For objects that record the user who created them. */
-  static Strategy create(BiConsumer<ObjectNode, User> creation) {
-    return new Strategy(PLAIN.off, creation, PLAIN.change, PLAIN.languages);
+  Strategy<T> createWithUser(BiConsumer<T, User> step) {
+    return new Strategy<>(view, off, creation.andThen(step), change, languages);
   }
 
-  Strategy and(Consumer<ObjectNode> more) {
-    return new Strategy(off, creation.andThen((object, _) -> more.accept(object)), change, languages);
+  Strategy<T> without(Step<T> features) {
+    return new Strategy<>(view, features, creation, change, languages);
   }
 
-  Strategy without(Step features) {
-    return new Strategy(features, creation, change, languages);
+  /** For kinds whose only gated fields are in a pod template. */
+  Strategy<T> template(Function<T, PodTemplateSpec> template) {
+    return without((object, old, release) ->
+        OffPodFeatures.dropOfSpec(template.apply(object).spec(), template.apply(old).spec(), release));
   }
 
-  Strategy update(BiConsumer<ObjectNode, ObjectNode> restoring) {
-    return new Strategy(off, creation, restoring, languages);
+  Strategy<T> update(BiConsumer<T, T> restoring) {
+    return new Strategy<>(view, off, creation, restoring, languages);
   }
 
-  Strategy check(Languages errors) {
-    return new Strategy(off, creation, change, errors);
+  Strategy<T> check(Languages<T> errors) {
+    return new Strategy<>(view, off, creation, change, errors);
   }
 
   void prepareCreate(ObjectNode object, User user, Release release) {
-    off.apply(object, MissingNode.getInstance(), release);
-    creation.accept(object, user);
+    dropOffFeatures(object, MissingNode.getInstance(), release);
+    creation.accept(view.apply(object), user);
   }
 
   void prepareUpdate(ObjectNode object, ObjectNode old, Release release) {
-    off.apply(object, old, release);
-    change.accept(object, old);
+    dropOffFeatures(object, old, release);
+    change.accept(view.apply(object), view.apply(old));
+  }
+
+  void dropOffFeatures(ObjectNode object, JsonNode old, Release release) {
+    off.apply(view.apply(object), view.apply(old), release);
+  }
+
+  List<FieldError> errors(ObjectNode object, JsonNode old, Release release) {
+    return languages.errors(view.apply(object), view.apply(old), release);
   }
 }

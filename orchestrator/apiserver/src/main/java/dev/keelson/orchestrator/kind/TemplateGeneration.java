@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.kind;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.defaults.WorkloadDefaults;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 
 /**
  * Counts the changes of a DaemonSet's template. apps/v1 has no field for that, so it is in an annotation, as in
@@ -14,29 +13,29 @@ final class TemplateGeneration {
   private TemplateGeneration() {}
 
   /** In Kubernetes, conversion adds the annotation before field managers are recorded, so the creator owns it. */
-  static void defaults(ObjectNode daemons) {
+  static void defaults(DaemonSet daemons) {
     WorkloadDefaults.daemonSet(daemons);
-    if (!daemons.path("metadata").path("annotations").has(ANNOTATION)) {
+    if (!daemons.metadata().annotations().containsKey(ANNOTATION)) {
       put(daemons, "0");
     }
   }
 
-  static void begin(ObjectNode daemons) {
+  static void begin(DaemonSet daemons) {
     put(daemons, "1");
   }
 
   /** Clients cannot set it. */
-  static void go(ObjectNode daemons, ObjectNode old) {
-    var before = old.path("metadata").path("annotations").path(ANNOTATION).asText("1");
-    boolean changed = !Trees.same(daemons.path("spec").path("template"), old.path("spec").path("template"));
+  static void go(DaemonSet daemons, DaemonSet old) {
+    var before = old.metadata().annotations().getOrDefault(ANNOTATION, "1");
+    boolean changed = !daemons.spec().template().sameAs(old.spec().template());
     put(daemons, changed ? next(before) : before);
   }
 
   /** For a write of the status. Unchanged annotations may be shared with the stored object, and are left alone. */
-  static void keep(ObjectNode daemons, ObjectNode old) {
-    var before = old.path("metadata").path("annotations").path(ANNOTATION);
-    if (before.isTextual() && !before.equals(daemons.path("metadata").path("annotations").path(ANNOTATION))) {
-      put(daemons, before.asText());
+  static void keep(DaemonSet daemons, DaemonSet old) {
+    var before = old.metadata().annotations().get(ANNOTATION);
+    if (before != null && !before.equals(daemons.metadata().annotations().get(ANNOTATION))) {
+      put(daemons, before);
     }
   }
 
@@ -44,7 +43,7 @@ final class TemplateGeneration {
     return before.matches("\\d{1,17}") ? String.valueOf(Long.parseLong(before) + 1) : "1";
   }
 
-  private static void put(ObjectNode daemons, String generation) {
-    daemons.withObjectProperty("metadata").withObjectProperty("annotations").put(ANNOTATION, generation);
+  private static void put(DaemonSet daemons, String generation) {
+    daemons.editMetadata().editAnnotations().put(ANNOTATION, generation);
   }
 }

@@ -3,10 +3,23 @@ package dev.keelson.orchestrator.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.custom.validation.UnrecognizedFormats;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.CronJobField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointSliceField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressField;
+import dev.keelson.orchestrator.rules.meta.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.warning.AddressWarnings;
 import dev.keelson.orchestrator.warning.Findings;
@@ -17,7 +30,6 @@ import dev.keelson.orchestrator.warning.WorkloadWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Selects the warnings for an object of a built-in kind. When it emulates 1.32, the server gives none. */
 final class Warnings {
@@ -31,10 +43,11 @@ final class Warnings {
     var value = FieldValue.of(object, new ArrayList<>(), release);
     var found = new Findings(warnings);
     if (old.isMissingNode()) {
-      name(resource.kind(), value.at("metadata", "name"), found);
+      name(resource.kind(), Metadata.of(value).name(), found);
     }
     if (resource.kind().equals("CustomResourceDefinition") && release.atLeast(Release.V1_34)) {
-      UnrecognizedFormats.warnings(object, old, release).forEach(warnings);
+      UnrecognizedFormats.warnings(CustomResourceDefinition.of(object), CustomResourceDefinition.of(old), release)
+          .forEach(warnings);
     }
     // Updates of pods are frequent, and seldom come from people.
     boolean newPods = old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old));
@@ -44,26 +57,24 @@ final class Warnings {
     if (newPods || PodTemplates.of(resource).isEmpty()) {
       network(resource.kind(), value, old.isMissingNode(), found);
     }
-    if (resource.kind().equals("Node") && !value.at("spec", "externalID").blank()) {
-      found.add(value.at("spec", "externalID"), "this field is deprecated, and is unused by Kubernetes");
+    if (newPods && resource.group().equals("batch")) {
+      WorkloadWarnings.ofJob(resource.kind().equals("Job")
+          ? JobField.of(value).spec() : CronJobField.of(value).spec().jobTemplate().spec(), found);
     }
-    if (resource.kind().equals("PersistentVolumeClaim")) {
-      Stream.of("requests", "limits")
-          .forEach(list -> found.fractionalBytes(value.at("spec", "resources", list).key("storage")));
+    switch (resource.kind()) {
+      case "Node" -> node(NodeField.of(value).spec(), found);
+      case "PersistentVolume" -> VolumeWarnings.ofPersistentVolume(PersistentVolumeField.of(value).spec(), found);
+      case "PersistentVolumeClaim" ->
+          VolumeWarnings.ofClaim(PersistentVolumeClaimField.of(value).spec().resources(), found);
+      case "StatefulSet" ->
+          WorkloadWarnings.ofStatefulSet(StatefulSetField.of(value).spec(), old.isMissingNode(), found);
+      default -> { }
     }
-    if (resource.kind().equals("StatefulSet")) {
-      WorkloadWarnings.ofStatefulSet(value.at("spec"), old.isMissingNode(), found);
-    } else if (newPods && resource.group().equals("batch")) {
-      var job = resource.kind().equals("Job") ? value : value.at("spec", "jobTemplate");
-      WorkloadWarnings.ofJob(job.at("spec"), found);
-    }
-    if (resource.kind().equals("PersistentVolume")) {
-      VolumeWarnings.ofPersistentVolume(value.at("spec"), found);
-    }
-    var reclaim = value.at("spec", "persistentVolumeReclaimPolicy");
-    if (reclaim.is("Recycle")) {
-      found.add(reclaim, "The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic"
-          + " provisioning.");
+  }
+
+  private static void node(NodeSpecField spec, Findings found) {
+    if (!spec.externalID().blank()) {
+      found.add(spec.externalID(), "this field is deprecated, and is unused by Kubernetes");
     }
   }
 
@@ -71,17 +82,18 @@ final class Warnings {
     if (release.atLeast(Release.V1_33) && (resource.kind().equals("Service") || resource.kind().equals("Ingress"))) {
       AddressWarnings.ofLoadBalancer(FieldValue.of(object, new ArrayList<>(), release), new Findings(warnings));
     } else if (release.atLeast(Release.V1_33) && resource.kind().equals("Pod")) {
-      AddressWarnings.ofPodStatus(FieldValue.of(object, new ArrayList<>(), release), new Findings(warnings));
+      AddressWarnings.ofPodStatus(
+          PodField.of(FieldValue.of(object, new ArrayList<>(), release)), new Findings(warnings));
     }
   }
 
   private static void network(String kind, FieldValue object, boolean isNew, Findings found) {
     if (kind.equals("Service")) {
-      NetworkWarnings.ofService(object, found);
+      NetworkWarnings.ofService(ServiceField.of(object), found);
     } else if (isNew && kind.equals("EndpointSlice")) {
-      NetworkWarnings.ofNewSlice(object, found);
+      NetworkWarnings.ofNewSlice(EndpointSliceField.of(object), found);
     } else if (isNew && kind.equals("Ingress")) {
-      NetworkWarnings.ofNewIngress(object, found);
+      NetworkWarnings.ofNewIngress(IngressField.of(object), found);
     }
     if (!kind.equals("Service")) {
       AddressWarnings.find(kind, object, found);
@@ -89,7 +101,7 @@ final class Warnings {
   }
 
   private static boolean isNewSpec(ObjectNode object, JsonNode old) {
-    return Metadata.generation(object) != Metadata.generation(old);
+    return ApiObject.of(object).metadata().generation() != ApiObject.of(old).metadata().generation();
   }
 
   private static void name(String kind, FieldValue name, Findings found) {

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.measure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.stats.v1alpha1.Summary;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ public final class NodeSummaries {
 
   private final Agents agents;
   private final InstantSource clock;
-  private final Map<String, Summary> known = new ConcurrentHashMap<>();
+  private final Map<String, Sample> known = new ConcurrentHashMap<>();
   private final Map<String, Instant> silentUntil = new ConcurrentHashMap<>();
   private final Semaphore places = new Semaphore(AT_ONCE_MAX);
 
@@ -56,7 +56,7 @@ public final class NodeSummaries {
    *
    * @param pods what containers use, by namespace and name of their pod and their own name
    */
-  record Summary(Instant read, String time, Usage node, Map<String, Map<String, Usage>> pods) {}
+  record Sample(Instant read, String time, Usage node, Map<String, Map<String, Usage>> pods) {}
 
   public NodeSummaries(Agents agents, InstantSource clock) {
     this.agents = agents;
@@ -64,10 +64,10 @@ public final class NodeSummaries {
   }
 
   /** By the nodes' names. */
-  Map<String, Summary> of(Collection<String> nodes) {
+  Map<String, Sample> of(Collection<String> nodes) {
     known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
     silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
-    var asked = new HashMap<String, FutureTask<Summary>>();
+    var asked = new HashMap<String, FutureTask<Sample>>();
     for (var node : nodes) {
       asked.computeIfAbsent(node, _ -> {
         var task = new FutureTask<>(() -> summary(node));
@@ -75,7 +75,7 @@ public final class NodeSummaries {
         return task;
       });
     }
-    var all = new HashMap<String, Summary>();
+    var all = new HashMap<String, Sample>();
     asked.forEach((node, task) -> {
       try {
         all.put(node, task.get());
@@ -92,11 +92,11 @@ public final class NodeSummaries {
     return all;
   }
 
-  private boolean isFresh(Summary summary) {
+  private boolean isFresh(Sample summary) {
     return summary.read().plus(FRESH).isAfter(clock.instant());
   }
 
-  private Summary summary(String node) throws IOException, InterruptedException {
+  private Sample summary(String node) throws IOException, InterruptedException {
     var there = known.get(node);
     if (there != null && isFresh(there)) {
       return there;
@@ -107,7 +107,7 @@ public final class NodeSummaries {
       if (silentUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
         throw new IOException("skipped because a recent request to the node failed");
       }
-      var summary = read(JSON.readTree(agents.summary(node)));
+      var summary = read(Summary.of(JSON.readTree(agents.summary(node))));
       known.put(node, summary);
       silentUntil.remove(node);
       return summary;
@@ -128,13 +128,14 @@ public final class NodeSummaries {
     }
   }
 
-  private Summary read(JsonNode summary) {
+  private Sample read(Summary summary) {
     var pods = new HashMap<String, Map<String, Usage>>();
-    for (var pod : summary.path("pods")) {
+    for (var pod : summary.pods()) {
       var containers = new LinkedHashMap<String, Usage>();
-      pod.path("containers").forEach(each -> containers.put(each.path("name").asText(), Usage.of(each)));
-      pods.put(pod.at("/podRef/namespace").asText() + "/" + pod.at("/podRef/name").asText(), containers);
+      pod.containers().forEach(each -> containers.put(each.name(), Usage.of(each.cpu(), each.memory())));
+      pods.put(pod.podRef().namespace() + "/" + pod.podRef().name(), containers);
     }
-    return new Summary(clock.instant(), summary.at("/node/cpu/time").asText(), Usage.of(summary.path("node")), pods);
+    var node = summary.node();
+    return new Sample(clock.instant(), node.cpu().timeText(), Usage.of(node.cpu(), node.memory()), pods);
   }
 }

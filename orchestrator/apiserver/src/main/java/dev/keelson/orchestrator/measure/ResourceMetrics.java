@@ -1,20 +1,27 @@
 package dev.keelson.orchestrator.measure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.discovery.AggregatedVersion;
 import dev.keelson.orchestrator.discovery.Priority;
-import dev.keelson.orchestrator.measure.NodeSummaries.Summary;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.measure.NodeSummaries.Sample;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.selector.FieldSelector;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.SelectableFields;
 import dev.keelson.orchestrator.status.Refusals;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.APIResource;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
+import dev.keelson.orchestrator.types.meta.v1.ListMeta;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.metrics.v1beta1.ContainerMetrics;
+import dev.keelson.orchestrator.types.metrics.v1beta1.NodeMetrics;
+import dev.keelson.orchestrator.types.metrics.v1beta1.NodeMetricsList;
+import dev.keelson.orchestrator.types.metrics.v1beta1.PodMetrics;
+import dev.keelson.orchestrator.types.metrics.v1beta1.PodMetricsList;
+import dev.keelson.orchestrator.view.View;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,85 +48,88 @@ public final class ResourceMetrics {
 
   /** The entry for discovery. */
   public static AggregatedVersion discovery() {
-    var document = JsonNodeFactory.instance.objectNode()
-        .put("kind", "APIResourceList").put("apiVersion", "v1").put("groupVersion", VERSION.toString());
-    var resources = document.putArray("resources");
+    var document = APIResourceList.empty()
+        .setKind("APIResourceList").setApiVersion("v1").setGroupVersion(VERSION.toString());
     for (var each : List.of(Map.entry("nodes", "NodeMetrics"), Map.entry("pods", "PodMetrics"))) {
-      resources.addObject().put("name", each.getKey()).put("singularName", "")
-          .put("namespaced", each.getKey().equals("pods")).put("kind", each.getValue())
-          .putArray("verbs").add("get").add("list");
+      document.editResources().add(APIResource.empty().setName(each.getKey()).setSingularName("")
+          .setNamespaced(each.getKey().equals("pods")).setKind(each.getValue()).setVerbs(List.of("get", "list")));
     }
-    return new AggregatedVersion(VERSION, PRIORITY, document);
+    return new AggregatedVersion(VERSION, PRIORITY, document.tree());
   }
 
   /** Answers a call for a resource of this group. */
   public void answer(ApiCall call) {
     var target = call.target();
-    Function<ObjectNode, String> node = switch (target.resource()) {
-      case "nodes" -> Metadata::name;
-      case "pods" -> pod -> pod.path("spec").path("nodeName").asText("");
+    Function<ApiObject, String> node = switch (target.resource()) {
+      case "nodes" -> ApiObject::name;
+      case "pods" -> pod -> Pod.of(pod.json()).spec().nodeName();
       default -> throw Refusals.noSuchResource();
     };
     switch (call.info().verb()) {
-      case "get" -> call.reply(200, one(target.resource(), target.namespace(), target.name(), node));
-      case "list" -> call.reply(200, list(call, node));
+      case "get" -> call.reply(200, one(target.resource(), target.namespace(), target.name(), node).json());
+      case "list" -> call.reply(200, list(call, node).json());
       default -> throw Refusals.methodNotAllowed();
     }
   }
 
-  private ObjectNode one(String plural, String namespace, String name, Function<ObjectNode, String> node) {
+  private View one(String plural, String namespace, String name, Function<ApiObject, String> node) {
     var kind = plural.equals("pods") ? "podmetrics" : "nodemetrics";
-    return lookup.sure("", plural, namespace, name)
-        .flatMap(object -> metrics(plural, object, summaries.of(List.of(node.apply(object))).get(node.apply(object))))
+    return lookup.sure("", plural, namespace, name).map(ApiObject::of)
+        .<View>flatMap(object -> {
+          var sample = summaries.of(List.of(node.apply(object))).get(node.apply(object));
+          return plural.equals("pods") ? ofPod(object, sample) : ofNode(object, sample);
+        })
         .orElseThrow(() -> Refusals.notFound(
             VERSION.group(), kind, namespace.isEmpty() ? name : namespace + "/" + name));
   }
 
-  private ObjectNode list(ApiCall call, Function<ObjectNode, String> node) {
+  private View list(ApiCall call, Function<ApiObject, String> node) {
     var plural = call.target().resource();
     var selector = LabelSelector.parse(call.query().text("labelSelector"));
     var fields = FieldSelector.parse(call.query().text("fieldSelector"));
     SelectableFields.NAMES.check(fields);
-    var objects = lookup.list("", plural, call.target().namespace()).stream()
-        .filter(object -> selector.matches(object.path("metadata").path("labels")))
-        .filter(object -> fields.matches(SelectableFields.NAMES, object))
+    var objects = lookup.list("", plural, call.target().namespace()).stream().map(ApiObject::of)
+        .filter(object -> selector.matches(object.metadata().labels()))
+        .filter(object -> fields.matches(SelectableFields.NAMES, object.json()))
         .filter(object -> !node.apply(object).isEmpty()).toList();
     var all = summaries.of(objects.stream().map(node).toList());
-    var list = object(plural.equals("pods") ? "PodMetricsList" : "NodeMetricsList");
-    list.putObject("metadata");
-    var items = new ArrayList<JsonNode>();
-    objects.forEach(object -> metrics(plural, object, all.get(node.apply(object))).ifPresent(items::add));
-    list.putArray("items").addAll(items);
-    return list;
+    if (plural.equals("pods")) {
+      return PodMetricsList.empty().setKind("PodMetricsList").setApiVersion(VERSION.toString())
+          .setMetadata(ListMeta.empty())
+          .setItems(objects.stream().flatMap(pod -> ofPod(pod, all.get(node.apply(pod))).stream()).toList());
+    }
+    return NodeMetricsList.empty().setKind("NodeMetricsList").setApiVersion(VERSION.toString())
+        .setMetadata(ListMeta.empty())
+        .setItems(objects.stream().flatMap(each -> ofNode(each, all.get(each.name())).stream()).toList());
   }
 
-  private static ObjectNode object(String kind) {
-    return JsonNodeFactory.instance.objectNode().put("kind", kind).put("apiVersion", VERSION.toString());
+  private static Optional<NodeMetrics> ofNode(ApiObject node, @Nullable Sample sample) {
+    if (sample == null) {
+      return Optional.empty();
+    }
+    var metrics = NodeMetrics.empty().setKind("NodeMetrics").setApiVersion(VERSION.toString())
+        .setMetadata(metadata(node, sample)).setTimestampText(sample.time()).setWindow(WINDOW);
+    sample.node().write(metrics.editUsage());
+    return Optional.of(metrics);
   }
 
   /** Empty if there are no measurements, because a pod has just started or has ended. */
-  private static Optional<ObjectNode> metrics(
-      String plural, ObjectNode object, @Nullable Summary summary) {
-    if (summary == null) {
+  private static Optional<PodMetrics> ofPod(ApiObject pod, @Nullable Sample sample) {
+    if (sample == null) {
       return Optional.empty();
     }
-    boolean pods = plural.equals("pods");
-    var metrics = object(pods ? "PodMetrics" : "NodeMetrics");
-    var metadata = metrics.putObject("metadata").put("name", Metadata.name(object));
-    if (pods) {
-      metadata.put("namespace", Metadata.namespace(object));
-    }
-    metadata.put("creationTimestamp", summary.time());
-    Optional.ofNullable(object.at("/metadata/labels")).filter(JsonNode::isObject)
-        .ifPresent(labels -> metadata.set("labels", labels));
-    metrics.put("timestamp", summary.time()).put("window", WINDOW);
-    if (!pods) {
-      summary.node().write(metrics.putObject("usage"));
-      return Optional.of(metrics);
-    }
-    var containers = metrics.putArray("containers");
-    summary.pods().getOrDefault(Metadata.namespace(object) + "/" + Metadata.name(object), Map.of())
-        .forEach((name, usage) -> usage.write(containers.addObject().put("name", name).putObject("usage")));
-    return containers.isEmpty() ? Optional.empty() : Optional.of(metrics);
+    var metrics = PodMetrics.empty().setKind("PodMetrics").setApiVersion(VERSION.toString())
+        .setMetadata(metadata(pod, sample)).setTimestampText(sample.time()).setWindow(WINDOW);
+    sample.pods().getOrDefault(pod.namespace() + "/" + pod.name(), Map.of()).forEach((name, usage) -> {
+      var container = ContainerMetrics.empty().setName(name);
+      usage.write(container.editUsage());
+      metrics.editContainers().add(container);
+    });
+    return metrics.hasContainers() ? Optional.of(metrics) : Optional.empty();
+  }
+
+  private static ObjectMeta metadata(ApiObject object, Sample sample) {
+    return ObjectMeta.empty().setName(object.name()).setNamespace(object.namespace()).omitEmpty()
+        .setCreationTimestampText(sample.time()).setLabels(object.metadata().labels());
   }
 }

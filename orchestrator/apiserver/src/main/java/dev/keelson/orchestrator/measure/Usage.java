@@ -1,19 +1,22 @@
 package dev.keelson.orchestrator.measure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.stats.v1alpha1.CPUStats;
+import dev.keelson.orchestrator.types.stats.v1alpha1.MemoryStats;
+import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.view.MapView;
 
 /** The CPU and memory usage at one moment. */
 record Usage(long nanoCores, long bytes) {
   private static final int KIBIBYTE = 1_024;
 
   /** Of a node or a container in a summary. */
-  static Usage of(JsonNode stats) {
-    return new Usage(stats.at("/cpu/usageNanoCores").asLong(), stats.at("/memory/workingSetBytes").asLong());
+  static Usage of(CPUStats cpu, MemoryStats memory) {
+    return new Usage(cpu.usageNanoCores().orElse(0), memory.workingSetBytes().orElse(0));
   }
 
   /** As metrics-server writes it. */
-  void write(ObjectNode usage) {
-    usage.put("cpu", nanoCores == 0 ? "0" : nanoCores + "n").put("memory", bytes / KIBIBYTE + "Ki");
+  void write(MapView<Quantity> usage) {
+    usage.texts().put("cpu", nanoCores == 0 ? "0" : nanoCores + "n");
+    usage.texts().put("memory", bytes / KIBIBYTE + "Ki");
   }
 }

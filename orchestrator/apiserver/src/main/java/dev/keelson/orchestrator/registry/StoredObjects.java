@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public final class StoredObjects implements ObjectRegistry {
 
   private static ObjectNode at(ObjectNode object, long revision) {
     var stored = (ObjectNode) copy(Metadata.shallowCopy(object));
-    Metadata.of(stored).put("resourceVersion", String.valueOf(revision));
+    ApiObject.of(stored).editMetadata().setResourceVersion(String.valueOf(revision));
     return stored;
   }
 
@@ -127,7 +128,7 @@ public final class StoredObjects implements ObjectRegistry {
   public static ObjectNode tree(Stored stored) {
     try {
       if (JSON.readTree(stored.value()) instanceof ObjectNode object) {
-        Metadata.of(object).put("resourceVersion", String.valueOf(stored.revision()));
+        ApiObject.of(object).editMetadata().setResourceVersion(String.valueOf(stored.revision()));
         return object;
       }
     } catch (IOException broken) {
@@ -147,7 +148,7 @@ public final class StoredObjects implements ObjectRegistry {
   /** Without its resourceVersion. */
   static ObjectNode bare(ObjectNode object) {
     var bare = Metadata.shallowCopy(object);
-    Metadata.of(bare).remove("resourceVersion");
+    ApiObject.of(bare).editMetadata().removeResourceVersion();
     return bare;
   }
 }

@@ -1,8 +1,12 @@
 package dev.keelson.orchestrator.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceConversion;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceSubresourceScale;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
+import dev.keelson.orchestrator.types.apiextensions.v1.SelectableField;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +15,9 @@ import java.util.Optional;
  * definition at the same time.
  */
 public final class Custom {
-  private final ObjectNode version;
+  private final CustomResourceDefinitionVersion version;
   private final PackedJson schema;
-  private final JsonNode conversion;
+  private final CustomResourceConversion conversion;
   private final String listKind;
   private final boolean ending;
 
@@ -24,51 +28,50 @@ public final class Custom {
    * One version of a definition.
    *
    * @param version as in {@code spec.versions}
-   * @param conversion between this version and the others (CustomResourceConversion)
+   * @param conversion between this version and the others
    * @param ending whether the definition is being deleted: then objects can be deleted, but not created
    */
-  public Custom(JsonNode version, JsonNode conversion, String listKind, boolean ending) {
-    this.version = JsonNodeFactory.instance.objectNode();
-    version.properties().stream().filter(member -> !member.getKey().equals("schema"))
-        .forEach(member -> this.version.set(member.getKey(), member.getValue()));
-    var packed = PackedJson.of(version.path("schema").path("openAPIV3Schema"));
+  public Custom(
+      CustomResourceDefinitionVersion version, CustomResourceConversion conversion, String listKind, boolean ending) {
+    this.version = version.shallowCopy().removeSchema();
+    var packed = PackedJson.of(version.schema().openAPIV3Schema().json());
     this.schema = packed;
-    this.form = new Remade<>(() -> Descriptions.removed(packed.read()));
+    this.form = new Remade<>(() -> Descriptions.removed(JSONSchemaProps.of(packed.read())).json());
     this.conversion = conversion;
     this.listKind = listKind;
     this.ending = ending;
   }
 
   public boolean isServed() {
-    return version.path("served").asBoolean();
+    return version.served();
   }
 
   /** Whether objects are stored in this version. */
   public boolean isStorage() {
-    return version.path("storage").asBoolean();
+    return version.storage();
   }
 
   public boolean isEnding() {
     return ending;
   }
 
-  /** How objects get from one version to another (CustomResourceConversion). */
-  public JsonNode conversion() {
+  /** How objects get from one version to another. */
+  public CustomResourceConversion conversion() {
     return conversion;
   }
 
   /** Whether versions differ in more than their name, so that a server of the definition's author has to be asked. */
   public boolean isConvertedElsewhere() {
-    return conversion.path("strategy").asText().equals("Webhook");
+    return conversion.strategy().equals("Webhook");
   }
 
   public String listKind() {
     return listKind;
   }
 
-  /** The structural schema (JSONSchemaProps), as objects are held against it: without descriptions. */
-  public JsonNode schema() {
-    return form.get();
+  /** The structural schema, as objects are held against it: without descriptions. */
+  public JSONSchemaProps schema() {
+    return JSONSchemaProps.of(form.get());
   }
 
   /** The structural schema as its author wrote it, for people. */
@@ -76,24 +79,22 @@ public final class Custom {
     return schema;
   }
 
-  public JsonNode printerColumns() {
-    return version.path("additionalPrinterColumns");
+  public List<CustomResourceColumnDefinition> printerColumns() {
+    return version.additionalPrinterColumns();
   }
 
   /** Where the numbers of the scale subresource are; missing without one. */
-  public JsonNode scale() {
-    return version.path("subresources").path("scale");
+  public CustomResourceSubresourceScale scale() {
+    return version.subresources().scale();
   }
 
   /** JSON paths of the fields that selectors may name: {@code .spec.color}. */
   public List<String> selectableFields() {
-    return version.path("selectableFields").valueStream().map(field -> field.path("jsonPath").asText()).toList();
+    return version.selectableFields().stream().map(SelectableField::jsonPath).toList();
   }
 
   /** The warning for a deprecated version; an empty text means the default one. */
   public Optional<String> deprecation() {
-    return version.path("deprecated").asBoolean()
-        ? Optional.of(version.path("deprecationWarning").asText(""))
-        : Optional.empty();
+    return version.deprecated() ? Optional.of(version.deprecationWarning().orElse("")) : Optional.empty();
   }
 }

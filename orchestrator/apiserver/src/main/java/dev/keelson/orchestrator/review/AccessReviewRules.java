@@ -3,9 +3,13 @@ package dev.keelson.orchestrator.review;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.fields.authorization.v1.ResourceAttributesField;
+import dev.keelson.orchestrator.rules.fields.authorization.v1.SubjectAccessReviewField;
+import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorRequirementField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReview;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,31 +18,31 @@ final class AccessReviewRules {
   private AccessReviewRules() {}
 
   /** @throws dev.keelson.orchestrator.status.Refusal 422 */
-  static void check(String kind, String namespace, ObjectNode review, Release release) {
+  static void check(String kind, String namespace, SubjectAccessReview review, Release release) {
     var errors = new ArrayList<FieldError>();
-    var value = FieldValue.of(review, errors, release);
-    var spec = value.at("spec");
-    attributes(spec.at("resourceAttributes"), spec.at("nonResourceAttributes"));
-    if (!kind.startsWith("Self") && spec.at("user").blank() && spec.at("groups").blank()) {
-      spec.at("user").invalid("at least one of user or group must be specified");
+    var value = SubjectAccessReviewField.of(FieldValue.of(review.json(), errors, release));
+    var spec = value.spec();
+    attributes(spec.resourceAttributes(), spec.nonResourceAttributes());
+    if (!kind.startsWith("Self") && spec.user().blank() && spec.groups().blank()) {
+      spec.user().invalid("at least one of user or group must be specified");
     }
     boolean local = kind.startsWith("Local");
-    if (value.exact() && !List.of("namespace", "managedFields").containsAll(value.at("metadata").keys())) {
-      value.at("metadata").invalid(inGoOrder(review.withObjectProperty("metadata")),
+    if (value.exact() && !List.of("namespace", "managedFields").containsAll(value.metadata().keys())) {
+      value.metadata().invalid(inGoOrder(review.editMetadata().tree()),
           local ? "must be empty except for namespace" : "must be empty");
     }
-    if (local && spec.at("resourceAttributes").present() && !spec.at("resourceAttributes", "namespace").is(namespace)) {
-      spec.at("resourceAttributes", "namespace").invalid("must match metadata.namespace");
+    if (local && spec.resourceAttributes().present() && !spec.resourceAttributes().namespace().is(namespace)) {
+      spec.resourceAttributes().namespace().invalid("must match metadata.namespace");
     }
-    if (local && spec.at("nonResourceAttributes").present()) {
-      spec.at("nonResourceAttributes").invalid("disallowed on this kind of request");
+    if (local && spec.nonResourceAttributes().present()) {
+      spec.nonResourceAttributes().invalid("disallowed on this kind of request");
     }
     if (!errors.isEmpty()) {
       throw Refusals.invalid("authorization.k8s.io", "", "", errors); // Kubernetes names no kind here
     }
   }
 
-  private static void attributes(FieldValue resource, FieldValue path) {
+  private static void attributes(ResourceAttributesField resource, FieldValue path) {
     if (resource.present() && path.present()) {
       path.invalid("cannot be specified in combination with resourceAttributes");
     }
@@ -48,25 +52,26 @@ final class AccessReviewRules {
     if (!resource.exact()) {
       return;
     }
-    for (var requirement : requirements(resource.at("fieldSelector"))) {
-      if (requirement.at("key").blank()) {
-        requirement.at("key").required("must be specified");
+    var fields = resource.fieldSelector();
+    oneForm(fields, fields.rawSelector(), fields.requirements());
+    for (var requirement : fields.requirements()) {
+      if (requirement.key().blank()) {
+        requirement.key().required("must be specified");
       }
-      LabelSelectors.valueCount(requirement);
+      LabelSelectors.valueCount(LabelSelectorRequirementField.of(requirement));
     }
-    requirements(resource.at("labelSelector")).forEach(LabelSelectors::requirementWithAnyOperator);
+    var labels = resource.labelSelector();
+    oneForm(labels, labels.rawSelector(), labels.requirements());
+    labels.requirements().forEach(LabelSelectors::requirementWithAnyOperator);
   }
 
-  private static List<FieldValue> requirements(FieldValue selector) {
-    var raw = selector.at("rawSelector");
-    var requirements = selector.at("requirements");
+  private static void oneForm(FieldValue selector, FieldValue raw, FieldValue requirements) {
     if (!raw.blank() && !requirements.blank()) {
       raw.invalid("may not specified at the same time as requirements");
     }
     if (selector.present() && raw.blank() && requirements.blank()) {
       requirements.required("when " + selector.path() + " is specified, requirements or rawSelector is required");
     }
-    return requirements.items();
   }
 
   /** The request's namespace was added last. */

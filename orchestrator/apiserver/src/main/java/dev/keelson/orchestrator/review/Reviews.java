@@ -7,6 +7,16 @@ import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.authentication.v1.SelfSubjectReview;
+import dev.keelson.orchestrator.types.authentication.v1.SelfSubjectReviewStatus;
+import dev.keelson.orchestrator.types.authentication.v1.TokenReview;
+import dev.keelson.orchestrator.types.authentication.v1.TokenReviewStatus;
+import dev.keelson.orchestrator.types.authentication.v1.UserInfo;
+import dev.keelson.orchestrator.types.authorization.v1.SelfSubjectRulesReview;
+import dev.keelson.orchestrator.types.authorization.v1.SelfSubjectRulesReviewSpec;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReview;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReviewStatus;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
@@ -35,78 +45,63 @@ public final class Reviews {
   public void answer(String kind, User asker, String namespace, ObjectNode review, Release release) {
     switch (kind) {
       case "SelfSubjectAccessReview", "SubjectAccessReview", "LocalSubjectAccessReview" -> {
-        AccessReviewRules.check(kind, namespace, review, release);
-        access(review, kind.startsWith("Self") ? asker : Question.user(review));
+        var access = SubjectAccessReview.of(review); // it has all fields of the other two
+        AccessReviewRules.check(kind, namespace, access, release);
+        access(access, kind.startsWith("Self") ? asker : Question.user(access));
       }
-      case "SelfSubjectRulesReview" -> rules(review, asker);
-      case "SelfSubjectReview" -> {
-        review.putObject("metadata");
-        review.putObject("status").set("userInfo", Answer.user(asker));
-      }
-      case "TokenReview" -> token(review);
+      case "SelfSubjectRulesReview" -> rules(SelfSubjectRulesReview.of(review), asker);
+      case "SelfSubjectReview" -> SelfSubjectReview.of(review).setMetadata(ObjectMeta.empty())
+          .setStatus(SelfSubjectReviewStatus.empty().setUserInfo(Answer.user(asker)));
+      case "TokenReview" -> token(TokenReview.of(review));
       default -> throw Refusals.noSuchResource();
     }
   }
 
-  private void access(ObjectNode review, User user) {
+  private void access(SubjectAccessReview review, User user) {
     Attributes attributes = Question.attributes(review, user);
     var decision = authorizer.decide(attributes);
-    var status = review.putObject("status").put("allowed", decision.isAllowed());
-    if (!decision.reason().isEmpty()) {
-      status.put("reason", decision.reason());
-    }
-    if (decision.isDenied()) {
-      status.put("denied", true);
-    }
     var errors = new ArrayList<String>();
     if (!decision.error().isEmpty()) {
       errors.add(decision.error());
     }
     errors.addAll(Question.ignoredSelectors(review));
-    if (!errors.isEmpty()) {
-      status.put("evaluationError", String.join("; ", errors));
-    }
+    review.setStatus(SubjectAccessReviewStatus.empty().setAllowed(decision.isAllowed()).setReason(decision.reason())
+        .setDenied(decision.isDenied()).setEvaluationError(String.join("; ", errors)).omitEmpty());
   }
 
-  private void rules(ObjectNode review, User user) {
-    var namespace = review.path("spec").path("namespace").asText("");
+  private void rules(SelfSubjectRulesReview review, User user) {
+    var namespace = review.spec().namespace();
     if (namespace.isEmpty()) {
       throw Refusals.badRequest("no namespace on request");
     }
-    review.putObject("metadata");
-    review.putObject("spec");
-    review.set("status", Answer.rules(authorizer.rules(user, namespace)));
+    review.setMetadata(ObjectMeta.empty()).setSpec(SelfSubjectRulesReviewSpec.empty())
+        .setStatus(Answer.rules(authorizer.rules(user, namespace)));
   }
 
-  private void token(ObjectNode review) {
-    var token = review.path("spec").path("token").asText("");
+  private void token(TokenReview review) {
+    var token = review.spec().token();
     if (token.isEmpty()) {
       throw Refusals.badRequest("token is required for TokenReview in authentication");
     }
-    var audiences = new ArrayList<String>();
-    review.path("spec").path("audiences").forEach(each -> audiences.add(each.asText()));
+    var audiences = List.copyOf(review.spec().audiences());
     // As in Kubernetes, an error or audiences that the client sent come back unless they are replaced.
-    var status = review.withObjectProperty("status").retain("error", "audiences");
+    var status = review.editStatus().removeAuthenticated().removeUser();
     try {
       var found = tokens.authenticate(token, audiences.isEmpty() ? apiAudiences : audiences);
       answer(status, found);
     } catch (BadCredentials bad) {
-      status.putObject("user");
-      status.put("error", bad.why());
+      status.setUser(UserInfo.empty()).setError(bad.why());
     }
   }
 
-  private static void answer(ObjectNode status, Optional<TokenUser> found) {
+  private static void answer(TokenReviewStatus status, Optional<TokenUser> found) {
     if (found.isEmpty()) {
-      status.putObject("user");
-      status.put("error", "invalid bearer token");
+      status.setUser(UserInfo.empty()).setError("invalid bearer token");
       return;
     }
-    status.put("authenticated", true);
-    status.set("user", Answer.user(found.get().user()));
+    status.setAuthenticated(true).setUser(Answer.user(found.get().user()));
     if (!found.get().audiences().isEmpty()) {
-      var audiences = status.putArray("audiences");
-      found.get().audiences().forEach(audiences::add);
+      status.setAudiences(found.get().audiences());
     }
   }
 }

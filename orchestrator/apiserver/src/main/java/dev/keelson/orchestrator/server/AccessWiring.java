@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.server;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.BootstrapTokens;
@@ -32,6 +31,12 @@ import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.session.ConsoleLogin;
 import dev.keelson.orchestrator.session.ConsoleSettings;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Subject;
 import dev.keelson.serving.metrics.Family;
@@ -58,7 +63,7 @@ final class AccessWiring implements AutoCloseable {
   private final SingleSignOnWiring singleSignOn;
   private final Tokens tokens;
   private final Authorizer authorizer;
-  private volatile Consumer<ObjectNode> secretUsed = _ -> {};
+  private volatile Consumer<Secret> secretUsed = _ -> {};
 
   AccessWiring(
       AccessSettings settings, LiveKeys keys, ResourceCatalog catalog, Lookup lookup, InstantSource clock)
@@ -105,7 +110,7 @@ final class AccessWiring implements AutoCloseable {
   }
 
   /** Set later, because writes need the authorizer. */
-  void onSecretUsed(Consumer<ObjectNode> listener) {
+  void onSecretUsed(Consumer<Secret> listener) {
     secretUsed = listener;
   }
 
@@ -124,7 +129,7 @@ final class AccessWiring implements AutoCloseable {
   private Authorizer rbac() {
     for (var kind : RbacKind.values()) {
       follow(RbacKind.GROUP, kind.plural(),
-          Observer.of(object -> roles.put(kind, object), object -> roles.remove(kind, object)));
+          Observer.of(ApiObject::of, object -> roles.put(kind, object), object -> roles.remove(kind, object)));
       roleFollowers.add(followers.getLast());
     }
     return new RbacAuthorizer(roles);
@@ -132,10 +137,12 @@ final class AccessWiring implements AutoCloseable {
 
   private Authorizer nodes() {
     var index = new NodeIndex();
-    follow("", "pods", Observer.reading(index::putPod, index::removePod));
-    follow("", "persistentvolumes", Observer.reading(index::putVolume, index::removeVolume));
-    follow("storage.k8s.io", "volumeattachments", Observer.reading(index::putAttachment, index::removeAttachment));
-    follow("resource.k8s.io", "resourceslices", Observer.reading(index::putSlice, index::removeSlice));
+    follow("", "pods", Observer.reading(Pod::of, index::putPod, index::removePod));
+    follow("", "persistentvolumes", Observer.reading(PersistentVolume::of, index::putVolume, index::removeVolume));
+    follow("storage.k8s.io", "volumeattachments",
+        Observer.reading(VolumeAttachment::of, index::putAttachment, index::removeAttachment));
+    follow("resource.k8s.io", "resourceslices",
+        Observer.reading(ResourceSlice::of, index::putSlice, index::removeSlice));
     return new NodeAuthorizer(index);
   }
 

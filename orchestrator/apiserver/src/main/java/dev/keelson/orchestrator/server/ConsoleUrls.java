@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.server;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import dev.keelson.serving.http.client.Sockets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -12,10 +13,10 @@ record ConsoleUrls(Lookup lookup) implements Supplier<List<String>> {
   @Override
   public List<String> get() {
     try {
-      return lookup.find("", "endpoints", "default", "kubernetes").stream()
-          .flatMap(endpoints -> endpoints.path("subsets").valueStream())
-          .flatMap(subset -> subset.path("addresses").valueStream()
-              .map(address -> Sockets.authority(address.path("ip").asText(), subset.at("/ports/0/port").asInt())))
+      return lookup.find(Endpoints.TYPE, "default", "kubernetes").stream()
+          .flatMap(endpoints -> endpoints.subsets().stream())
+          .flatMap(subset -> subset.addresses().stream().map(address ->
+              Sockets.authority(address.ip(), subset.ports().isEmpty() ? 0 : subset.ports().getFirst().port())))
           .map(authority -> "https://" + authority + ConsoleFiles.ROOT).toList();
     } catch (Refusal outage) {
       return List.of(); // the console works without them

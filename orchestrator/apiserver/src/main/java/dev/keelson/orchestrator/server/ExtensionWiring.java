@@ -17,6 +17,10 @@ import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.server.background.PolicyKeeper;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicyBinding;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
 import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.webhook.HttpsCaller;
 import dev.keelson.serving.lifecycle.Closer;
@@ -66,12 +70,17 @@ final class ExtensionWiring {
   CompletableFuture<Void> follow(ResourceCatalog catalog, Closer parts) {
     var synced = new ArrayList<CompletableFuture<Void>>();
     for (var each : List.of(
-        new Followed("mutatingadmissionpolicies", Observer.of(mutations::put, mutations::remove)),
-        new Followed("mutatingadmissionpolicybindings", Observer.of(mutations::bind, mutations::unbind)),
-        new Followed("mutatingwebhookconfigurations", Observer.of(mutating::put, mutating::remove)),
-        new Followed("validatingwebhookconfigurations", Observer.of(validating::put, validating::remove)),
+        new Followed("mutatingadmissionpolicies",
+            Observer.of(MutatingAdmissionPolicy::of, mutations::put, mutations::remove)),
+        new Followed("mutatingadmissionpolicybindings",
+            Observer.of(MutatingAdmissionPolicyBinding::of, mutations::bind, mutations::unbind)),
+        new Followed("mutatingwebhookconfigurations",
+            Observer.of(ApiObject::of, mutating::put, mutating::remove)),
+        new Followed("validatingwebhookconfigurations",
+            Observer.of(ApiObject::of, validating::put, validating::remove)),
         new Followed(PolicyKeeper.PLURAL, new PolicyKeeper(policies, new TypeCheck(catalog::registry), lookup)),
-        new Followed("validatingadmissionpolicybindings", Observer.of(policies::bind, policies::unbind)))) {
+        new Followed("validatingadmissionpolicybindings",
+            Observer.of(ValidatingAdmissionPolicyBinding::of, policies::bind, policies::unbind)))) {
       if (catalog.stored(GROUP, each.plural()).isPresent()) {
         synced.add(parts.add(Follower.of(catalog, GROUP, each.plural(), each.observer())).synced());
       }

@@ -20,6 +20,8 @@ import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.server.page.Pages;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.lifecycle.Closer;
@@ -68,15 +70,16 @@ final class FlowControl {
 
   /** The dispatcher knows a level for as long as requests can be classified into it. */
   private void follow(ResourceCatalog catalog, Closer parts) {
-    var levels = parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.LEVELS, Observer.of(level -> {
+    var ofLevels = Observer.of(PriorityLevelConfiguration::of, level -> {
       dispatcher.put(level);
       schemas.putLevel(level);
     }, level -> {
       schemas.removeLevel(level);
       dispatcher.remove(level);
-    })));
-    parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.SCHEMAS, Observer.of(schemas::put, schemas::remove)))
-        .synced().join();
+    });
+    var ofSchemas = Observer.of(FlowSchema::of, schemas::put, schemas::remove);
+    var levels = parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.LEVELS, ofLevels));
+    parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.SCHEMAS, ofSchemas)).synced().join();
     levels.synced().join();
   }
 

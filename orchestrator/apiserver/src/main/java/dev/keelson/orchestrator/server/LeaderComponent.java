@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.server;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.endpoint.Component;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
@@ -15,17 +15,16 @@ record LeaderComponent(String name, String lease, Lookup lookup, InstantSource c
   }
 
   private Optional<String> complaint() {
-    return lookup.find("coordination.k8s.io", "leases", "kube-system", lease)
+    return lookup.find(Lease.TYPE, "kube-system", lease)
         .filter(this::isHeld)
         .map(_ -> Optional.<String>empty())
         .orElseGet(() -> Optional.of("nobody holds the lease kube-system/" + lease));
   }
 
-  private boolean isHeld(ObjectNode held) {
-    var spec = held.path("spec");
+  private boolean isHeld(Lease held) {
     try {
-      var renewed = Instant.parse(spec.path("renewTime").asText());
-      return renewed.plusSeconds(spec.path("leaseDurationSeconds").asInt()).isAfter(clock.instant());
+      var renewed = Instant.parse(held.spec().renewTimeText());
+      return renewed.plusSeconds(held.spec().leaseDurationSeconds().orElse(0)).isAfter(clock.instant());
     } catch (DateTimeParseException never) {
       return false;
     }

@@ -7,9 +7,11 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
 import dev.keelson.orchestrator.rules.network.NetworkRules;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.verb.Claims;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -34,12 +36,12 @@ final class ServiceClaims implements Claims {
 
   @Override
   public Allocation create(Resource resource, ObjectNode object, boolean dryRun) {
-    return isService(resource) ? allocator.create(object, dryRun) : NOTHING;
+    return isService(resource) ? allocator.create(Service.of(object), dryRun) : NOTHING;
   }
 
   @Override
   public Allocation update(Resource resource, ObjectNode object, ObjectNode old, boolean dryRun) {
-    return isService(resource) ? allocator.update(object, old, dryRun) : NOTHING;
+    return isService(resource) ? allocator.update(Service.of(object), Service.of(old), dryRun) : NOTHING;
   }
 
   @Override
@@ -48,20 +50,20 @@ final class ServiceClaims implements Claims {
       return Optional.empty();
     }
     var errors = new ArrayList<FieldError>();
-    var service = FieldValue.of(object, errors, release);
-    NetworkRules.CLUSTER_IPS.on(service, service.with(old.orElseGet(object::objectNode)));
+    var value = FieldValue.of(object, errors, release);
+    NetworkRules.CLUSTER_IPS.on(ServiceField.of(value), ServiceField.of(value.with(old.orElseGet(object::objectNode))));
     if (!errors.isEmpty()) {
       throw Refusals.invalid("", "Service", Metadata.name(object), errors);
     }
     var copy = object.deepCopy();
-    allocator.preview(copy, old, dryRun);
+    allocator.preview(Service.of(copy), old.map(Service::of), dryRun);
     return Optional.of(copy);
   }
 
   @Override
   public void release(Resource resource, ObjectNode object) {
     if (isService(resource)) {
-      allocator.release(object);
+      allocator.release(Service.of(object));
     }
   }
 

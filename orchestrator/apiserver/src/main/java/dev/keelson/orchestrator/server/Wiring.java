@@ -85,6 +85,9 @@ import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.session.ConsoleLogin;
 import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
 import dev.keelson.orchestrator.verb.SystemFields;
 import dev.keelson.orchestrator.workload.WorkloadsPage;
 import dev.keelson.orchestrator.zpages.ZPages;
@@ -280,16 +283,16 @@ final class Wiring {
   private ServiceRanges serviceRanges() {
     var configured = ServiceRanges.of(settings.serviceRange());
     return !settings.runtime().release().has(Feature.MULTI_CIDR_SERVICE_ALLOCATOR) ? configured : configured.and(
-        () -> lookup.list(ServiceCidrKeeper.GROUP, ServiceCidrKeeper.PLURAL, ""),
-        () -> lookup.all(ServiceCidrKeeper.GROUP, ServiceCidrKeeper.PLURAL));
+        () -> lookup.list(ServiceCIDR.TYPE, ""),
+        () -> lookup.all(ServiceCIDR.TYPE));
   }
 
   private void maintainSystemObjects(OwnWrites objects, ServiceAllocator allocator, ServiceRanges ranges) {
     var serviceCidr = new ServiceCidrKeeper(objects, lookup, ranges);
     StartRetries.run(serviceCidr::start);
     if (ranges.hasServiceCidrs()) {
-      follow(ServiceCidrKeeper.GROUP, "ipaddresses", Observer.of(_ -> {},
-          deleted -> allocator.restore(deleted, (namespace, name) -> lookup.read("", "services", namespace, name))));
+      follow(ServiceCidrKeeper.GROUP, "ipaddresses", Observer.of(IPAddress::of, _ -> {},
+          deleted -> allocator.restore(deleted, (namespace, name) -> lookup.read(Service.TYPE, namespace, name))));
     }
     int port = settings.address().getPort();
     var first = new FirstObjects(objects, allocator.firstAddress(), port);

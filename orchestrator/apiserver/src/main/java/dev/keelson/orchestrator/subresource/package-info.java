@@ -1,7 +1,7 @@
 /**
  * How subresources read and change their objects: scales, bindings, evictions, finalizers.
  *
- * <p>Functions over trees, without state; {@link dev.keelson.orchestrator.endpoint} serves them.
+ * <p>Functions over views, without state; {@link dev.keelson.orchestrator.endpoint} serves them.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -1,93 +1,102 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
+import dev.keelson.orchestrator.types.flowcontrol.v1.QueuingConfiguration;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Subject;
+import dev.keelson.orchestrator.types.scheduling.v1.PriorityClass;
 import dev.keelson.orchestrator.value.HumanDuration;
+import dev.keelson.orchestrator.view.AnyCondition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** The columns of roles, bindings, certificates, leases, priority classes and flow control. */
 public final class AccessColumns {
-  public static final Tables BINDING = Tables.of(
-      Column.NAME,
-      Column.text("Role", row -> row.text("roleRef", "kind") + "/" + row.text("roleRef", "name")),
-      Column.AGE,
-      Column.text("Users", row -> subjects(row, "User")).wide(),
-      Column.text("Groups", row -> subjects(row, "Group")).wide(),
-      Column.text("ServiceAccounts", row -> subjects(row, "ServiceAccount")).wide());
+  /** ClusterRoleBindings have the same fields. */
+  public static final Tables BINDING = Columns.named(RoleBinding::of)
+      .text("Role", binding -> binding.roleRef().kind() + "/" + binding.roleRef().name())
+      .age()
+      .text("Users", binding -> subjects(binding, "User")).wide()
+      .text("Groups", binding -> subjects(binding, "Group")).wide()
+      .text("ServiceAccounts", binding -> subjects(binding, "ServiceAccount")).wide().table();
 
-  public static final Tables CERTIFICATE_SIGNING_REQUEST = Tables.of(
-      Column.NAME,
-      Column.AGE,
-      Column.field("SignerName", Row.NONE, "spec", "signerName"),
-      Column.field("Requestor", "", "spec", "username"),
-      Column.text("RequestedDuration", AccessColumns::requestedDuration),
-      Column.text("Condition", AccessColumns::condition));
-  public static final Tables LEASE = Tables.of(
-      Column.NAME, Column.field("Holder", "", "spec", "holderIdentity"), Column.AGE);
-  public static final Tables PRIORITY_CLASS = Tables.of(
-      Column.NAME,
-      Column.count("Value", "value"),
-      Column.flag("Global-Default", row -> row.at("globalDefault").asBoolean()),
-      Column.AGE,
-      Column.field("PreemptionPolicy", "PreemptLowerPriority", "preemptionPolicy"));
-  public static final Tables RUNTIME_CLASS = Tables.of(
-      Column.NAME, Column.field("Handler", "", "handler"), Column.AGE);
-  public static final Tables FLOW_SCHEMA = Tables.of(
-      Column.NAME,
-      Column.field("PriorityLevel", "", "spec", "priorityLevelConfiguration", "name"),
-      Column.count("MatchingPrecedence", "spec", "matchingPrecedence"),
-      Column.field("DistinguisherMethod", Row.NONE, "spec", "distinguisherMethod", "type"),
-      Column.AGE,
-      Column.text("MissingPL", AccessColumns::dangling));
-  public static final Tables PRIORITY_LEVEL_CONFIGURATION = Tables.of(
-      Column.NAME,
-      Column.field("Type", "", "spec", "type"),
-      Column.field("NominalConcurrencyShares", Row.NONE, "spec", "limited", "nominalConcurrencyShares"),
-      Column.field("Queues", Row.NONE, "spec", "limited", "limitResponse", "queuing", "queues"),
-      Column.field("HandSize", Row.NONE, "spec", "limited", "limitResponse", "queuing", "handSize"),
-      Column.field("QueueLengthLimit", Row.NONE, "spec", "limited", "limitResponse", "queuing", "queueLengthLimit"),
-      Column.AGE);
+  public static final Tables CERTIFICATE_SIGNING_REQUEST = Columns.named(CertificateSigningRequest::of)
+      .age()
+      .text("SignerName", Cells.NONE, request -> request.spec().signerName())
+      .text("Requestor", request -> request.spec().username())
+      .text("RequestedDuration", AccessColumns::requestedDuration)
+      .text("Condition", AccessColumns::condition).table();
+  public static final Tables LEASE = Columns.named(Lease::of)
+      .text("Holder", lease -> lease.spec().holderIdentity().orElse(""))
+      .age().table();
+  public static final Tables PRIORITY_CLASS = Columns.named(PriorityClass::of)
+      .number("Value", PriorityClass::value)
+      .flag("Global-Default", PriorityClass::globalDefault)
+      .age()
+      .text("PreemptionPolicy", "PreemptLowerPriority", PriorityClass::preemptionPolicyText).table();
+  public static final Tables RUNTIME_CLASS = Columns.named(RuntimeClass::of)
+      .text("Handler", RuntimeClass::handler)
+      .age().table();
+  public static final Tables FLOW_SCHEMA = Columns.named(FlowSchema::of)
+      .text("PriorityLevel", schema -> schema.spec().priorityLevelConfiguration().name())
+      .number("MatchingPrecedence", schema -> schema.spec().matchingPrecedence())
+      .text("DistinguisherMethod", Cells.NONE, schema -> schema.spec().distinguisherMethod().type())
+      .age()
+      .text("MissingPL", "?",
+          schema -> schema.status().condition("Dangling").map(AnyCondition::status).orElse("")).table();
+  public static final Tables PRIORITY_LEVEL_CONFIGURATION = Columns.named(PriorityLevelConfiguration::of)
+      .text("Type", level -> level.spec().type())
+      .text("NominalConcurrencyShares",
+          level -> Cells.or(level.spec().limited().nominalConcurrencyShares(), Cells.NONE))
+      .text("Queues", level -> queuing(level, QueuingConfiguration::queues))
+      .text("HandSize", level -> queuing(level, QueuingConfiguration::handSize))
+      .text("QueueLengthLimit", level -> queuing(level, QueuingConfiguration::queueLengthLimit))
+      .age().table();
 
   private AccessColumns() {}
 
-  private static String subjects(Row row, String kind) {
-    return StreamSupport.stream(row.at("subjects").spliterator(), false)
-        .filter(subject -> subject.path("kind").asText().equals(kind))
+  private static String subjects(RoleBinding binding, String kind) {
+    return binding.subjects().stream()
+        .filter(subject -> subject.kind().equals(kind))
         .map(AccessColumns::subject)
         .collect(Collectors.joining(", "));
   }
 
-  private static String subject(JsonNode subject) {
-    var account = subject.path("kind").asText().equals("ServiceAccount");
-    var name = subject.path("name").asText();
-    return account ? subject.path("namespace").asText() + "/" + name : name;
+  private static String subject(Subject subject) {
+    var account = subject.kind().equals("ServiceAccount");
+    var name = subject.name();
+    return account ? subject.namespace() + "/" + name : name;
   }
 
-  private static String requestedDuration(Row row) {
-    var seconds = row.at("spec", "expirationSeconds");
-    return seconds.isNumber() ? HumanDuration.of(Duration.ofSeconds(seconds.asLong())) : Row.NONE;
+  private static String requestedDuration(CertificateSigningRequest request) {
+    var seconds = request.spec().expirationSeconds();
+    return seconds.isPresent() ? HumanDuration.of(Duration.ofSeconds(seconds.getAsInt())) : Cells.NONE;
   }
 
-  private static String condition(Row row) {
+  private static String condition(CertificateSigningRequest request) {
     var conditions = new ArrayList<String>();
     for (var type : List.of("Approved", "Denied", "Failed")) {
-      for (var condition : row.at("status", "conditions")) {
-        if (condition.path("type").asText().equals(type)) {
+      for (var condition : request.status().conditions()) {
+        if (condition.type().equals(type)) {
           conditions.add(type);
         }
       }
     }
-    if (!row.text("status", "certificate").isEmpty()) {
+    if (!request.status().certificateText().isEmpty()) {
       conditions.add("Issued");
     }
     return conditions.isEmpty() ? "Pending" : String.join(",", conditions);
   }
 
-  private static String dangling(Row row) {
-    var condition = PodState.condition(row, "Dangling");
-    return condition.isEmpty() ? "?" : condition;
+  private static String queuing(PriorityLevelConfiguration level, ToIntFunction<QueuingConfiguration> field) {
+    var queuing = level.spec().limited().limitResponse().queuing();
+    return queuing.isPresent() ? Integer.toString(field.applyAsInt(queuing)) : Cells.NONE;
   }
 }

@@ -1,121 +1,127 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
+import dev.keelson.orchestrator.types.autoscaling.v1.ScaleSpec;
+import dev.keelson.orchestrator.types.autoscaling.v1.ScaleStatus;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.core.v1.ComponentCondition;
+import dev.keelson.orchestrator.types.core.v1.ComponentStatus;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.value.IntOrString;
+import dev.keelson.orchestrator.view.AnyCondition;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** The columns of nodes, namespaces, configuration, events and quotas. */
 public final class CoreColumns {
   private static final String ROLE = "node-role.kubernetes.io/";
 
-  public static final Tables NODE = Tables.of(
-      Column.NAME,
-      Column.text("Status", CoreColumns::nodeStatus),
-      Column.text("Roles", CoreColumns::roles),
-      Column.AGE,
-      Column.field("Version", "", "status", "nodeInfo", "kubeletVersion"),
-      Column.text("Internal-IP", row -> nodeAddress(row, "InternalIP")).wide(),
-      Column.text("External-IP", row -> nodeAddress(row, "ExternalIP")).wide(),
-      Column.field("OS-Image", Row.UNKNOWN, "status", "nodeInfo", "osImage").wide(),
-      Column.field("Kernel-Version", Row.UNKNOWN, "status", "nodeInfo", "kernelVersion").wide(),
-      Column.field("Container-Runtime", Row.UNKNOWN, "status", "nodeInfo", "containerRuntimeVersion").wide());
-  public static final Tables NAMESPACE = Tables.of(
-      Column.NAME, Column.field("Status", "", "status", "phase"), Column.AGE);
-  public static final Tables SECRET = Tables.of(
-      Column.NAME,
-      Column.field("Type", "", "type"),
-      Column.number("Data", row -> row.at("data").size()),
-      Column.AGE);
-  public static final Tables CONFIG_MAP = Tables.of(
-      Column.NAME,
-      Column.number("Data", row -> row.at("data").size() + (long) row.at("binaryData").size()),
-      Column.AGE);
-  public static final Tables SERVICE_ACCOUNT = Tables.of(
-      Column.NAME, Column.number("Secrets", row -> row.at("secrets").size()), Column.AGE);
-  public static final Tables RESOURCE_QUOTA = Tables.of(
-      Column.NAME,
-      Column.text("Request", row -> quota(row, false)),
-      Column.text("Limit", row -> quota(row, true)),
-      Column.AGE);
-  public static final Tables COMPONENT_STATUS = Tables.of(
-      Column.NAME,
-      Column.text("Status", row -> healthy(row) ? "Healthy" : "Unhealthy"),
-      Column.text("Message", row -> row.at("conditions").path(0).path("message").asText()),
-      Column.text("Error", row -> row.at("conditions").path(0).path("error").asText()));
-  public static final Tables POD_DISRUPTION_BUDGET = Tables.of(
-      Column.NAME,
-      Column.field("Min Available", "N/A", "spec", "minAvailable"),
-      Column.field("Max Unavailable", "N/A", "spec", "maxUnavailable"),
-      Column.count("Allowed Disruptions", "status", "disruptionsAllowed"),
-      Column.AGE);
-  public static final Tables HORIZONTAL_POD_AUTOSCALER = Tables.of(
-      Column.NAME,
-      Column.text("Reference", row -> row.text("spec", "scaleTargetRef", "kind") + "/"
-          + row.text("spec", "scaleTargetRef", "name")),
-      Column.text("Targets", AutoscalerTargets::of),
-      Column.field("MinPods", Row.UNSET, "spec", "minReplicas"),
-      Column.count("MaxPods", "spec", "maxReplicas"),
-      Column.count("Replicas", "status", "currentReplicas"),
-      Column.AGE);
-  public static final Tables SCALE = Tables.of(
-      Column.NAME,
-      Column.count("Desired", "spec", "replicas"),
-      Column.count("Available", "status", "replicas"),
-      Column.AGE);
+  public static final Tables NODE = Columns.named(Node::of)
+      .text("Status", CoreColumns::nodeStatus)
+      .text("Roles", CoreColumns::roles)
+      .age()
+      .text("Version", node -> node.status().nodeInfo().kubeletVersion())
+      .text("Internal-IP", node -> nodeAddress(node, "InternalIP")).wide()
+      .text("External-IP", node -> nodeAddress(node, "ExternalIP")).wide()
+      .text("OS-Image", Cells.UNKNOWN, node -> node.status().nodeInfo().osImage()).wide()
+      .text("Kernel-Version", Cells.UNKNOWN, node -> node.status().nodeInfo().kernelVersion()).wide()
+      .text("Container-Runtime", Cells.UNKNOWN,
+          node -> node.status().nodeInfo().containerRuntimeVersion()).wide().table();
+  public static final Tables NAMESPACE = Columns.named(Namespace::of)
+      .text("Status", namespace -> namespace.status().phaseText())
+      .age().table();
+  public static final Tables SECRET = Columns.named(Secret::of)
+      .text("Type", Secret::type)
+      .number("Data", secret -> secret.data().size())
+      .age().table();
+  public static final Tables CONFIG_MAP = Columns.named(ConfigMap::of)
+      .number("Data", map -> map.data().size() + (long) map.binaryData().size())
+      .age().table();
+  public static final Tables SERVICE_ACCOUNT = Columns.named(ServiceAccount::of)
+      .number("Secrets", account -> account.secrets().size())
+      .age().table();
+  public static final Tables RESOURCE_QUOTA = Columns.named(ResourceQuota::of)
+      .text("Request", quota -> quota(quota, false))
+      .text("Limit", quota -> quota(quota, true))
+      .age().table();
+  public static final Tables COMPONENT_STATUS = Columns.named(ComponentStatus::of)
+      .text("Status", component -> healthy(component) ? "Healthy" : "Unhealthy")
+      .text("Message", component -> firstCondition(component).message())
+      .text("Error", component -> firstCondition(component).error()).table();
+  public static final Tables POD_DISRUPTION_BUDGET = Columns.named(PodDisruptionBudget::of)
+      .text("Min Available", budget -> budget.spec().minAvailable().map(IntOrString::toString).orElse("N/A"))
+      .text("Max Unavailable", budget -> budget.spec().maxUnavailable().map(IntOrString::toString).orElse("N/A"))
+      .number("Allowed Disruptions", budget -> budget.status().disruptionsAllowed())
+      .age().table();
+  public static final Tables HORIZONTAL_POD_AUTOSCALER = Columns.named(HorizontalPodAutoscaler::of)
+      .text("Reference", scaler -> scaler.spec().scaleTargetRef().kind() + "/"
+          + scaler.spec().scaleTargetRef().name())
+      .text("Targets", AutoscalerTargets::of)
+      .text("MinPods", scaler -> Cells.or(scaler.spec().minReplicas(), Cells.UNSET))
+      .number("MaxPods", scaler -> scaler.spec().maxReplicas())
+      .number("Replicas", scaler -> scaler.status().currentReplicas())
+      .age().table();
+  /** The numbers of a custom resource may exceed the view's int32. */
+  public static final Tables SCALE = Columns.named(Scale::of)
+      .number("Desired", scale -> scale.spec().json().path(ScaleSpec.REPLICAS_FIELD).asLong())
+      .number("Available", scale -> scale.status().json().path(ScaleStatus.REPLICAS_FIELD).asLong())
+      .age().table();
 
   private CoreColumns() {}
 
-  private static String nodeStatus(Row row) {
-    var ready = PodState.condition(row, "Ready");
+  private static String nodeStatus(Node node) {
+    var ready = node.status().condition("Ready").map(AnyCondition::status).orElse("");
     var status = switch (ready) {
       case "" -> "Unknown";
       case "True" -> "Ready";
       default -> "NotReady";
     };
-    return row.at("spec", "unschedulable").asBoolean() ? status + ",SchedulingDisabled" : status;
+    return node.spec().unschedulable() ? status + ",SchedulingDisabled" : status;
   }
 
-  private static String roles(Row row) {
+  private static String roles(Node node) {
     var roles = new TreeSet<String>();
-    for (var label : row.at("metadata", "labels").properties()) {
+    for (var label : node.metadata().labels().entrySet()) {
       if (label.getKey().startsWith(ROLE) && label.getKey().length() > ROLE.length()) {
         roles.add(label.getKey().substring(ROLE.length()));
-      } else if (label.getKey().equals("kubernetes.io/role") && !label.getValue().asText().isEmpty()) {
-        roles.add(label.getValue().asText());
+      } else if (label.getKey().equals("kubernetes.io/role") && !label.getValue().isEmpty()) {
+        roles.add(label.getValue());
       }
     }
-    return Row.orNone(String.join(",", roles));
+    return Cells.orNone(String.join(",", roles));
   }
 
-  private static String nodeAddress(Row row, String type) {
-    for (var address : row.at("status", "addresses")) {
-      if (address.path("type").asText().equals(type)) {
-        return address.path("address").asText();
+  private static String nodeAddress(Node node, String type) {
+    for (var address : node.status().addresses()) {
+      if (address.type().equals(type)) {
+        return address.address();
       }
     }
-    return Row.NONE;
+    return Cells.NONE;
   }
 
-  private static boolean healthy(Row row) {
-    return StreamSupport.stream(row.at("conditions").spliterator(), false)
-        .anyMatch(condition -> condition.path("type").asText().equals("Healthy")
-            && condition.path("status").asText().equals("True"));
+  private static boolean healthy(ComponentStatus component) {
+    return component.conditions().stream()
+        .anyMatch(condition -> condition.type().equals("Healthy") && condition.status().equals("True"));
   }
 
-  private static String quota(Row row, boolean limits) {
-    var hard = row.at("status", "hard");
-    var names = new ArrayList<String>();
-    hard.fieldNames().forEachRemaining(names::add);
-    return names.stream().sorted()
+  private static String quota(ResourceQuota quota, boolean limits) {
+    var hard = quota.status().hard().texts();
+    var used = quota.status().used().texts();
+    return hard.keySet().stream().sorted()
         .filter(name -> name.toLowerCase(Locale.ROOT).startsWith("limits") == limits)
-        .map(name -> name + ": " + amount(row.at("status", "used", name)) + "/" + amount(hard.path(name)))
+        .map(name -> name + ": " + used.getOrDefault(name, "0") + "/" + hard.get(name))
         .collect(Collectors.joining(", "));
   }
 
-  private static String amount(JsonNode amount) {
-    return amount.isMissingNode() ? "0" : amount.asText();
+  private static ComponentCondition firstCondition(ComponentStatus component) {
+    return component.conditions().isEmpty() ? ComponentCondition.ABSENT : component.conditions().getFirst();
   }
 }

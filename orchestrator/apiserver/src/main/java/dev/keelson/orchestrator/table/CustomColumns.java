@@ -3,22 +3,24 @@ package dev.keelson.orchestrator.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
+import java.time.Instant;
 import java.util.List;
 
 /** The columns from the definition of a custom resource. */
 final class CustomColumns {
   private CustomColumns() {}
 
-  static Column of(JsonNode column) {
-    var path = JsonPath.parse(column.path("jsonPath").asText());
-    var type = column.path("type").asText();
-    return new Column(column.path("name").asText(), type, column.path("format").asText(),
-        column.path("description").asText(), column.path("priority").asInt(),
-        row -> cell(path.find(row.object()), type, row));
+  static Column<ApiObject> of(CustomResourceColumnDefinition column) {
+    var path = JsonPath.parse(column.jsonPath());
+    var type = column.type();
+    return new Column<>(column.name(), type, column.format(), column.description(), column.priority(),
+        (object, now) -> cell(path.find(object.json()), type, now));
   }
 
   /** A value of another type than the column's is shown as nothing. */
-  private static JsonNode cell(List<JsonNode> found, String type, Row row) {
+  private static JsonNode cell(List<JsonNode> found, String type, Instant now) {
     if (found.isEmpty() || found.getFirst().isNull()) {
       return NullNode.getInstance();
     }
@@ -26,7 +28,7 @@ final class CustomColumns {
     return switch (type) {
       case "integer", "number" -> first.isNumber() ? first : NullNode.getInstance();
       case "boolean" -> first.isBoolean() ? first : NullNode.getInstance();
-      case "date" -> TextNode.valueOf(row.age(first.asText()));
+      case "date" -> TextNode.valueOf(Cells.age(first.asText(), now));
       default -> TextNode.valueOf(text(found));
     };
   }

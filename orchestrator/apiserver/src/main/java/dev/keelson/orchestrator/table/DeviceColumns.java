@@ -1,29 +1,32 @@
 package dev.keelson.orchestrator.table;
 
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import java.util.ArrayList;
 
 /** The columns of the kinds of dynamic resource allocation. */
 public final class DeviceColumns {
   /** Of DeviceClasses and ResourceClaimTemplates. */
-  public static final Tables NAME_AND_AGE = Tables.of(Column.NAME, Column.AGE);
-  public static final Tables RESOURCE_CLAIM =
-      Tables.of(Column.NAME, Column.text("State", DeviceColumns::state), Column.AGE);
-  public static final Tables RESOURCE_SLICE = Tables.of(
-      Column.NAME,
-      Column.field("Node", "", "spec", "nodeName"),
-      Column.field("Driver", "", "spec", "driver"),
-      Column.field("Pool", "", "spec", "pool", "name"),
-      Column.AGE);
+  public static final Tables NAME_AND_AGE = Columns.named(ApiObject::of).age().table();
+  public static final Tables RESOURCE_CLAIM = Columns.named(ResourceClaim::of)
+      .text("State", DeviceColumns::state)
+      .age().table();
+  public static final Tables RESOURCE_SLICE = Columns.named(ResourceSlice::of)
+      .text("Node", slice -> slice.spec().nodeName().orElse(""))
+      .text("Driver", slice -> slice.spec().driver())
+      .text("Pool", slice -> slice.spec().pool().name())
+      .age().table();
 
   private DeviceColumns() {}
 
-  private static String state(Row claim) {
+  private static String state(ResourceClaim claim) {
     var states = new ArrayList<String>();
-    if (!claim.text("metadata", "deletionTimestamp").isEmpty()) {
+    if (claim.isDeleting()) {
       states.add("deleted");
     }
-    if (claim.at("status", "allocation").isObject()) {
-      states.add(claim.at("status", "reservedFor").isEmpty() ? "allocated" : "allocated,reserved");
+    if (claim.status().allocation().isPresent()) {
+      states.add(claim.status().reservedFor().isEmpty() ? "allocated" : "allocated,reserved");
     }
     return states.isEmpty() ? "pending" : String.join(",", states);
   }

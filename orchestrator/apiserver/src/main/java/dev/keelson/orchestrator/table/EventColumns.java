@@ -1,56 +1,51 @@
 package dev.keelson.orchestrator.table;
 
-import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.convert.Conversion;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.value.Trees;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The columns of events, whose fields have different names in the two API groups. */
 public final class EventColumns {
-  public static final Tables EVENT = Tables.of(
-      Column.text("Last Seen", row -> row.age(lastSeen(row))),
-      Column.field("Type", "", "type"),
-      Column.field("Reason", "", "reason"),
-      Column.text("Object", EventColumns::about),
-      Column.text("Subobject", row -> row.textOr(row.text("regarding", "fieldPath"), "involvedObject", "fieldPath"))
-          .wide(),
-      Column.text("Source", EventColumns::source).wide(),
-      Column.text("Message", row -> row.textOr(row.text("note"), "message").strip()),
-      Column.text("First Seen", row -> row.age(firstSeen(row))).wide(),
-      Column.number("Count", EventColumns::count).wide(),
-      new Column("Name", "string", "name", "", 1, Column.NAME.cell()));
+  public static final Tables EVENT = Columns.of(EventColumns::asCore)
+      .timed("Last Seen", (event, now) -> Cells.age(lastSeen(event), now))
+      .text("Type", Event::type)
+      .text("Reason", Event::reason)
+      .text("Object", event -> about(event.involvedObject()))
+      .text("Subobject", event -> event.involvedObject().fieldPath()).wide()
+      .text("Source", EventColumns::source).wide()
+      .text("Message", event -> event.message().strip())
+      .timed("First Seen", (event, now) -> Cells.age(firstSeen(event), now)).wide()
+      .number("Count", event -> event.series().count() > 0 ? event.series().count() : Math.max(event.count(), 1)).wide()
+      .name(Event::name).wide().table();
 
   private EventColumns() {}
 
-  private static String first(String... texts) {
-    return Stream.of(texts).filter(text -> !text.isEmpty()).findFirst().orElse("");
+  /** The conversion leaves an event of the core group as it is. */
+  private static Event asCore(JsonNode event) {
+    return Event.of(Conversion.EVENT.toStored().apply(Trees.shallowCopy(event)));
   }
 
-  private static String lastSeen(Row row) {
-    return first(row.text("series", "lastObservedTime"), row.text("lastTimestamp"),
-        row.text("deprecatedLastTimestamp"), firstSeen(row));
+  private static String lastSeen(Event event) {
+    return Cells.or(event.series().lastObservedTimeText(), Cells.or(event.lastTimestampText(), firstSeen(event)));
   }
 
-  private static String firstSeen(Row row) {
-    return first(row.text("firstTimestamp"), row.text("deprecatedFirstTimestamp"), row.text("eventTime"));
+  private static String firstSeen(Event event) {
+    return Cells.or(event.firstTimestampText(), event.eventTimeText());
   }
 
-  private static String about(Row row) {
-    var object = row.at("involvedObject").isObject() ? row.at("involvedObject") : row.at("regarding");
-    var name = object.path("name").asText();
-    var kind = object.path("kind").asText().toLowerCase(Locale.ROOT);
-    return name.isEmpty() ? kind : kind + "/" + name;
+  private static String about(ObjectReference object) {
+    var kind = object.kind().toLowerCase(Locale.ROOT);
+    return object.name().isEmpty() ? kind : kind + "/" + object.name();
   }
 
-  private static String source(Row row) {
-    var component = first(row.text("source", "component"), row.text("deprecatedSource", "component"),
-        row.text("reportingComponent"), row.text("reportingController"));
-    var host = first(row.text("source", "host"), row.text("deprecatedSource", "host"), row.text("reportingInstance"));
+  private static String source(Event event) {
+    var component = Cells.or(event.source().component(), event.reportingComponent());
+    var host = Cells.or(event.source().host(), event.reportingInstance());
     return Stream.of(component, host).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
-  }
-
-  private static long count(Row row) {
-    var counts = List.of(row.number("series", "count"), row.number("count"), row.number("deprecatedCount"));
-    return counts.stream().filter(count -> count > 0).findFirst().orElse(1L);
   }
 }

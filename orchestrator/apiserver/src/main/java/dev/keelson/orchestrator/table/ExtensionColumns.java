@@ -1,60 +1,60 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingWebhookConfiguration;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 
 /** The columns of webhooks, policies, definitions and API services. */
 public final class ExtensionColumns {
-  public static final Tables WEBHOOKS = Tables.of(
-      Column.NAME, Column.number("Webhooks", row -> row.at("webhooks").size()), Column.AGE);
+  /** Also of the mutating kind. */
+  public static final Tables WEBHOOKS = Columns.named(ValidatingWebhookConfiguration::of)
+      .number("Webhooks", configuration -> configuration.webhooks().size())
+      .age().table();
 
-  public static final Tables VALIDATING_ADMISSION_POLICY = Tables.of(
-      Column.NAME,
-      Column.number("Validations", row -> row.at("spec", "validations").size()),
-      Column.text("ParamKind", row -> parameter(row.at("spec", "paramKind"))),
-      Column.AGE);
-  public static final Tables MUTATING_ADMISSION_POLICY = Tables.of(
-      Column.NAME,
-      Column.number("Mutations", row -> row.at("spec", "mutations").size()),
-      Column.text("ParamKind", row -> parameter(row.at("spec", "paramKind"))),
-      Column.AGE);
-  public static final Tables ADMISSION_POLICY_BINDING = Tables.of(
-      Column.NAME,
-      Column.field("PolicyName", "", "spec", "policyName"),
-      Column.text("ParamRef", ExtensionColumns::reference),
-      Column.AGE);
-  public static final Tables API_SERVICE = Tables.of(
-      Column.NAME,
-      Column.text("Service", ExtensionColumns::service),
-      Column.text("Available", ExtensionColumns::available),
-      Column.AGE);
+  public static final Tables VALIDATING_ADMISSION_POLICY = Columns.named(ValidatingAdmissionPolicy::of)
+      .number("Validations", policy -> policy.spec().validations().size())
+      .text("ParamKind", policy -> parameter(policy.spec().paramKind()))
+      .age().table();
+  public static final Tables MUTATING_ADMISSION_POLICY = Columns.named(MutatingAdmissionPolicy::of)
+      .number("Mutations", policy -> policy.spec().mutations().size())
+      .text("ParamKind", policy -> parameter(policy.spec().paramKind()))
+      .age().table();
+  /** Also of the mutating kind. */
+  public static final Tables ADMISSION_POLICY_BINDING = Columns.named(ValidatingAdmissionPolicyBinding::of)
+      .text("PolicyName", binding -> binding.spec().policyName())
+      .text("ParamRef", ExtensionColumns::reference)
+      .age().table();
+  public static final Tables API_SERVICE = Columns.named(APIService::of)
+      .text("Service", ExtensionColumns::service)
+      .text("Available", ExtensionColumns::available)
+      .age().table();
 
   private ExtensionColumns() {}
 
-  private static String parameter(JsonNode kind) {
-    return kind.isObject() ? kind.path("apiVersion").asText() + "/" + kind.path("kind").asText() : Row.UNSET;
+  private static String parameter(ParamKind kind) {
+    return kind.isPresent() ? kind.apiVersion() + "/" + kind.kind() : Cells.UNSET;
   }
 
-  private static String reference(Row row) {
-    var reference = row.at("spec", "paramRef");
-    if (!reference.isObject()) {
-      return Row.UNSET;
+  private static String reference(ValidatingAdmissionPolicyBinding binding) {
+    var reference = binding.spec().paramRef();
+    if (!reference.isPresent()) {
+      return Cells.UNSET;
     }
-    var namespace = reference.path("namespace").asText();
-    return (namespace.isEmpty() ? "*" : namespace) + "/" + reference.path("name").asText();
+    var namespace = reference.namespace();
+    return (namespace.isEmpty() ? "*" : namespace) + "/" + reference.name();
   }
 
-  private static String service(Row row) {
-    var service = row.at("spec", "service");
-    return service.isObject() ? service.path("namespace").asText() + "/" + service.path("name").asText() : "Local";
+  private static String service(APIService service) {
+    var backend = service.spec().service();
+    return backend.isPresent() ? backend.namespace() + "/" + backend.name() : "Local";
   }
 
-  private static String available(Row row) {
-    for (var condition : row.at("status", "conditions")) {
-      if (condition.path("type").asText().equals("Available")) {
-        var status = condition.path("status").asText();
-        return status.equals("True") ? status : status + " (" + condition.path("reason").asText() + ")";
-      }
-    }
-    return "Unknown";
+  private static String available(APIService service) {
+    return service.status().condition("Available")
+        .map(condition -> condition.isTrue() ? "True" : condition.status() + " (" + condition.reason() + ")")
+        .orElse("Unknown");
   }
 }

@@ -118,7 +118,11 @@ final class JsonPath {
       case Step.Index(var index) -> addIfThere(node.path(index < 0 ? node.size() + index : index), next);
       case Step.All _ -> node.forEach(next::add);
       case Step.Where(var field, var value) -> node.forEach(item -> {
-        if (Row.at(item, field.toArray(String[]::new)).asText().equals(value)) {
+        var tested = item;
+        for (var name : field) {
+          tested = tested.path(name);
+        }
+        if (tested.asText().equals(value)) {
           next.add(item);
         }
       });

@@ -1,8 +1,18 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerStatus;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
+import dev.keelson.orchestrator.types.networking.v1.Ingress;
+import dev.keelson.orchestrator.types.networking.v1.IngressClass;
+import dev.keelson.orchestrator.types.networking.v1.IngressClassParametersReference;
+import dev.keelson.orchestrator.types.networking.v1.IngressRule;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 
 /** The columns of services and their addresses, endpoints, ingresses and network policies. */
@@ -10,68 +20,66 @@ public final class NetworkColumns {
   /** Of addresses, hosts and ports: as many as fit a line. */
   private static final int SHOWN_MAX = 3;
 
-  public static final Tables SERVICE = Tables.of(
-      Column.NAME,
-      Column.field("Type", "", "spec", "type"),
-      Column.text("Cluster-IP", NetworkColumns::clusterIp),
-      Column.text("External-IP", NetworkColumns::externalIp),
-      Column.text("Port(s)", NetworkColumns::servicePorts),
-      Column.AGE,
-      Column.text("Selector", row -> Row.labels(row.at("spec", "selector"))).wide());
-  public static final Tables ENDPOINTS = Tables.of(
-      Column.NAME, Column.text("Endpoints", NetworkColumns::endpoints), Column.AGE);
-  public static final Tables ENDPOINT_SLICE = Tables.of(
-      Column.NAME,
-      Column.field("AddressType", "", "addressType"),
-      Column.text("Ports", NetworkColumns::slicePorts),
-      Column.text("Endpoints", NetworkColumns::sliceEndpoints),
-      Column.AGE);
-  public static final Tables INGRESS = Tables.of(
-      Column.NAME,
-      Column.text("Class", NetworkColumns::ingressClass),
-      Column.text("Hosts", NetworkColumns::hosts),
-      Column.text("Address", row -> addresses(row.at("status", "loadBalancer", "ingress"))),
-      Column.text("Ports", row -> row.at("spec", "tls").isEmpty() ? "80" : "80, 443"),
-      Column.AGE);
-  public static final Tables INGRESS_CLASS = Tables.of(
-      Column.NAME,
-      Column.field("Controller", "", "spec", "controller"),
-      Column.text("Parameters", row -> parameters(row.at("spec", "parameters"))),
-      Column.AGE);
-  public static final Tables NETWORK_POLICY = Tables.of(
-      Column.NAME,
-      Column.text("Pod-Selector", row -> WorkloadColumns.selector(row.at("spec", "podSelector"))),
-      Column.AGE);
+  public static final Tables SERVICE = Columns.named(Service::of)
+      .text("Type", service -> service.spec().typeText())
+      .text("Cluster-IP", NetworkColumns::clusterIp)
+      .text("External-IP", NetworkColumns::externalIp)
+      .text("Port(s)", NetworkColumns::servicePorts)
+      .age()
+      .text("Selector", service -> Cells.labels(service.spec().selector())).wide().table();
+  public static final Tables ENDPOINTS = Columns.named(Endpoints::of)
+      .text("Endpoints", NetworkColumns::endpoints)
+      .age().table();
+  public static final Tables ENDPOINT_SLICE = Columns.named(EndpointSlice::of)
+      .text("AddressType", EndpointSlice::addressTypeText)
+      .text("Ports", NetworkColumns::slicePorts)
+      .text("Endpoints", NetworkColumns::sliceEndpoints)
+      .age().table();
+  public static final Tables INGRESS = Columns.named(Ingress::of)
+      .text("Class", NetworkColumns::ingressClass)
+      .text("Hosts", NetworkColumns::hosts)
+      .text("Address", ingress -> addresses(LoadBalancerStatus.of(ingress.status().loadBalancer().json())))
+      .text("Ports", ingress -> ingress.spec().tls().isEmpty() ? "80" : "80, 443")
+      .age().table();
+  public static final Tables INGRESS_CLASS = Columns.named(IngressClass::of)
+      .text("Controller", ingressClass -> ingressClass.spec().controller())
+      .text("Parameters", ingressClass -> parameters(ingressClass.spec().parameters()))
+      .age().table();
+  public static final Tables NETWORK_POLICY = Columns.named(NetworkPolicy::of)
+      .text("Pod-Selector", Cells.NONE, policy -> LabelSelector.of(policy.spec().podSelector()).toString())
+      .age().table();
 
-  public static final Tables IP_ADDRESS = Tables.of(Column.NAME, Column.text("ParentRef", NetworkColumns::parent));
-  public static final Tables SERVICE_CIDR = Tables.of(
-      Column.NAME, Column.text("CIDRs", row -> String.join(",", texts(row.at("spec", "cidrs")))), Column.AGE);
+  public static final Tables IP_ADDRESS = Columns.named(IPAddress::of)
+      .text("ParentRef", NetworkColumns::parent).table();
+  public static final Tables SERVICE_CIDR = Columns.named(ServiceCIDR::of)
+      .text("CIDRs", range -> String.join(",", range.spec().cidrs()))
+      .age().table();
 
   private NetworkColumns() {}
 
   /** {@code services/default/web}. */
-  private static String parent(Row row) {
-    var parent = row.at("spec", "parentRef");
-    if (!parent.isObject()) {
-      return Row.NONE;
+  private static String parent(IPAddress address) {
+    var parent = address.spec().parentRef();
+    if (!parent.isPresent()) {
+      return Cells.NONE;
     }
-    var group = parent.path("group").asText("");
-    var namespace = parent.path("namespace").asText("");
-    return parent.path("resource").asText() + (group.isEmpty() ? "" : "." + group)
-        + (namespace.isEmpty() ? "" : "/" + namespace) + "/" + parent.path("name").asText();
+    var group = parent.group();
+    var namespace = parent.namespace();
+    return parent.resource() + (group.isEmpty() ? "" : "." + group)
+        + (namespace.isEmpty() ? "" : "/" + namespace) + "/" + parent.name();
   }
 
-  private static String clusterIp(Row row) {
-    var first = row.at("spec", "clusterIPs").path(0).asText();
-    return first.isEmpty() ? row.textOr(Row.NONE, "spec", "clusterIP") : first;
+  private static String clusterIp(Service service) {
+    var first = service.spec().clusterIPs().stream().findFirst().orElse("");
+    return first.isEmpty() ? Cells.or(service.spec().clusterIP(), Cells.NONE) : first;
   }
 
-  private static String externalIp(Row row) {
-    var own = texts(row.at("spec", "externalIPs"));
-    return switch (row.text("spec", "type")) {
-      case "ExternalName" -> row.text("spec", "externalName");
-      case "LoadBalancer" -> balanced(addresses(row.at("status", "loadBalancer", "ingress")), own);
-      default -> Row.orNone(String.join(",", own));
+  private static String externalIp(Service service) {
+    var own = service.spec().externalIPs();
+    return switch (service.spec().type()) {
+      case EXTERNAL_NAME -> service.spec().externalName();
+      case LOAD_BALANCER -> balanced(addresses(service.status().loadBalancer()), own);
+      default -> Cells.orNone(String.join(",", own));
     };
   }
 
@@ -84,84 +92,65 @@ public final class NetworkColumns {
     return all.isEmpty() ? "<pending>" : String.join(",", all);
   }
 
-  private static String addresses(JsonNode ingress) {
-    var all = new LinkedHashSet<String>();
-    for (var item : ingress) {
-      var address = item.path("ip").asText();
-      all.add(address.isEmpty() ? item.path("hostname").asText() : address);
-    }
-    return String.join(",", all);
+  private static String addresses(LoadBalancerStatus balancer) {
+    return String.join(",",
+        balancer.ingress().stream().map(item -> Cells.or(item.ip(), item.hostname())).distinct().toList());
   }
 
-  private static List<String> texts(JsonNode list) {
-    var texts = new ArrayList<String>();
-    list.forEach(item -> texts.add(item.asText()));
-    return texts;
-  }
-
-  private static String servicePorts(Row row) {
+  private static String servicePorts(Service service) {
     var ports = new ArrayList<String>();
-    for (var port : row.at("spec", "ports")) {
-      var node = port.path("nodePort").asLong();
-      ports.add(port.path("port").asLong() + (node > 0 ? ":" + node : "") + "/" + port.path("protocol").asText());
+    for (var port : service.spec().ports()) {
+      var node = port.nodePort();
+      ports.add(port.port() + (node > 0 ? ":" + node : "") + "/" + port.protocolText());
     }
-    return Row.orNone(String.join(",", ports));
+    return Cells.orNone(String.join(",", ports));
   }
 
-  private static String endpoints(Row row) {
+  private static String endpoints(Endpoints endpoints) {
     var all = new ArrayList<String>();
-    for (var subset : row.at("subsets")) {
-      for (var address : subset.path("addresses")) {
-        var ip = address.path("ip").asText();
-        if (subset.path("ports").isEmpty()) {
+    for (var subset : endpoints.subsets()) {
+      for (var address : subset.addresses()) {
+        var ip = address.ip();
+        if (subset.ports().isEmpty()) {
           all.add(ip);
         }
-        subset.path("ports").forEach(port -> all.add(joined(ip, port.path("port").asLong())));
+        subset.ports().forEach(port -> all.add(joined(ip, port.port())));
       }
     }
-    return Row.some(all, SHOWN_MAX, ",");
+    return Cells.some(all, SHOWN_MAX, ",");
   }
 
   private static String joined(String ip, long port) {
     return ip.contains(":") ? "[" + ip + "]:" + port : ip + ":" + port;
   }
 
-  private static String slicePorts(Row row) {
+  private static String slicePorts(EndpointSlice slice) {
+    var all = slice.ports().stream().map(port -> Cells.or(port.port(), "*")).toList();
+    return all.isEmpty() ? Cells.UNSET : Cells.some(all, SHOWN_MAX, ",");
+  }
+
+  private static String sliceEndpoints(EndpointSlice slice) {
     var all = new ArrayList<String>();
-    for (var port : row.at("ports")) {
-      var number = port.path("port");
-      all.add(number.isNumber() ? number.asText() : "*");
+    slice.endpoints().forEach(endpoint -> all.addAll(endpoint.addresses()));
+    return all.isEmpty() ? Cells.UNSET : Cells.some(all, SHOWN_MAX, ",");
+  }
+
+  private static String ingressClass(Ingress ingress) {
+    var annotated = Cells.orNone(ingress.annotation("kubernetes.io/ingress.class"));
+    return Cells.or(ingress.spec().ingressClassName().orElse(""), annotated);
+  }
+
+  private static String hosts(Ingress ingress) {
+    var hosts = ingress.spec().rules().stream().map(IngressRule::host).filter(host -> !host.isEmpty()).toList();
+    return hosts.isEmpty() ? "*" : Cells.some(hosts, SHOWN_MAX, ",");
+  }
+
+  private static String parameters(IngressClassParametersReference parameters) {
+    if (!parameters.isPresent()) {
+      return Cells.NONE;
     }
-    return all.isEmpty() ? Row.UNSET : Row.some(all, SHOWN_MAX, ",");
-  }
-
-  private static String sliceEndpoints(Row row) {
-    var all = new ArrayList<String>();
-    row.at("endpoints").forEach(endpoint -> all.addAll(texts(endpoint.path("addresses"))));
-    return all.isEmpty() ? Row.UNSET : Row.some(all, SHOWN_MAX, ",");
-  }
-
-  private static String ingressClass(Row row) {
-    var annotated = row.textOr(Row.NONE, "metadata", "annotations", "kubernetes.io/ingress.class");
-    return row.textOr(annotated, "spec", "ingressClassName");
-  }
-
-  private static String hosts(Row row) {
-    var hosts = new ArrayList<String>();
-    for (var rule : row.at("spec", "rules")) {
-      if (!rule.path("host").asText().isEmpty()) {
-        hosts.add(rule.path("host").asText());
-      }
-    }
-    return hosts.isEmpty() ? "*" : Row.some(hosts, SHOWN_MAX, ",");
-  }
-
-  private static String parameters(JsonNode parameters) {
-    if (!parameters.isObject()) {
-      return Row.NONE;
-    }
-    var group = parameters.path("apiGroup").asText();
-    return parameters.path("kind").asText() + (group.isEmpty() ? "" : "." + group) + "/"
-        + parameters.path("name").asText();
+    var group = parameters.apiGroup().orElse("");
+    return parameters.kind() + (group.isEmpty() ? "" : "." + group) + "/"
+        + parameters.name();
   }
 }

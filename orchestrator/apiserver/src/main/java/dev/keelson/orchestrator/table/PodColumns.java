@@ -1,43 +1,39 @@
 package dev.keelson.orchestrator.table;
 
-import java.util.stream.StreamSupport;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodIP;
+import dev.keelson.orchestrator.types.core.v1.PodTemplate;
 
 /** The columns of pods. */
 public final class PodColumns {
-  public static final Tables POD = Tables.of(
-      Column.NAME,
-      Column.text("Ready", row -> state(row).ready()),
-      Column.text("Status", row -> state(row).reason()),
-      Column.text("Restarts", row -> state(row).restarts()),
-      Column.AGE,
-      Column.text("IP", PodColumns::address).wide(),
-      Column.field("Node", Row.NONE, "spec", "nodeName").wide(),
-      Column.field("Nominated Node", Row.NONE, "status", "nominatedNodeName").wide(),
-      Column.text("Readiness Gates", PodColumns::gates).wide());
-  public static final Tables POD_TEMPLATE = Tables.of(
-      Column.NAME,
-      Column.text("Containers", row -> Row.joined(row.at("template", "spec", "containers"), "name")),
-      Column.text("Images", row -> Row.joined(row.at("template", "spec", "containers"), "image")),
-      Column.text("Pod Labels", row -> Row.labels(row.at("template", "metadata", "labels"))));
+  public static final Tables POD = Columns.named(Pod::of)
+      .text("Ready", pod -> PodState.of(pod).ready())
+      .text("Status", pod -> PodState.of(pod).reason())
+      .timed("Restarts", (pod, now) -> PodState.of(pod).restarts(now))
+      .age()
+      .text("IP", PodColumns::address).wide()
+      .text("Node", Cells.NONE, pod -> pod.spec().nodeName()).wide()
+      .text("Nominated Node", Cells.NONE, pod -> pod.status().nominatedNodeName()).wide()
+      .text("Readiness Gates", PodColumns::gates).wide().table();
+  public static final Tables POD_TEMPLATE = Columns.named(PodTemplate::of)
+      .text("Containers", template -> Cells.joined(template.template().spec().containers(), Container::name))
+      .text("Images", template -> Cells.joined(template.template().spec().containers(), Container::image))
+      .text("Pod Labels", template -> Cells.labels(template.template().metadata().labels())).table();
 
   private PodColumns() {}
 
-  private static PodState state(Row row) {
-    return PodState.of(row);
+  private static String address(Pod pod) {
+    var first = pod.status().podIPs().stream().findFirst().map(PodIP::ip).orElse("");
+    return first.isEmpty() ? Cells.or(pod.status().podIP(), Cells.NONE) : first;
   }
 
-  private static String address(Row row) {
-    var first = row.at("status", "podIPs").path(0).path("ip").asText();
-    return first.isEmpty() ? row.textOr(Row.NONE, "status", "podIP") : first;
-  }
-
-  private static String gates(Row row) {
-    var gates = row.at("spec", "readinessGates");
+  private static String gates(Pod pod) {
+    var gates = pod.spec().readinessGates();
     if (gates.isEmpty()) {
-      return Row.NONE;
+      return Cells.NONE;
     }
-    var right = StreamSupport.stream(gates.spliterator(), false)
-        .filter(gate -> PodState.condition(row, gate.path("conditionType").asText()).equals("True")).count();
+    var right = gates.stream().filter(gate -> pod.status().isTrue(gate.conditionType())).count();
     return right + "/" + gates.size();
   }
 }

@@ -1,13 +1,17 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.ContainerStateTerminated;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
 /** Computes the status, readiness and restarts of a pod for its row (kubernetes' printPod). */
 final class PodState {
-  private final Row row;
+  private final Pod pod;
   private final Set<String> sidecars = new HashSet<>();
   private String reason;
   private long readyCount;
@@ -17,35 +21,35 @@ final class PodState {
   private String lastRestart = "";
   private String lastSidecarRestart = "";
 
-  private PodState(Row row) {
-    this.row = row;
-    reason = row.textOr(row.text("status", "phase"), "status", "reason");
+  private PodState(Pod pod) {
+    this.pod = pod;
+    reason = Cells.or(pod.status().reason(), pod.status().phaseText());
   }
 
-  static PodState of(Row row) {
-    var state = new PodState(row);
+  static PodState of(Pod pod) {
+    var state = new PodState(pod);
     state.look();
     return state;
   }
 
   private void look() {
-    for (var condition : row.at("status", "conditions")) {
-      if (is(condition, "type", "PodScheduled") && is(condition, "reason", "SchedulingGated")) {
+    for (var condition : pod.status().conditions()) {
+      if (condition.type().equals("PodScheduled") && condition.reason().equals("SchedulingGated")) {
         reason = "SchedulingGated";
       }
     }
-    total = row.at("spec", "containers").size();
-    for (var container : row.at("spec", "initContainers")) {
-      if (is(container, "restartPolicy", "Always")) {
-        sidecars.add(container.path("name").asText());
+    total = pod.spec().containers().size();
+    for (var container : pod.spec().initContainers()) {
+      if (Containers.isSidecar(container)) {
+        sidecars.add(container.name());
         total++;
       }
     }
     var starting = initial();
-    if (!starting || condition(row, "Initialized").equals("True")) {
+    if (!starting || pod.status().isTrue("Initialized")) {
       regular();
     }
-    if (!row.text("metadata", "deletionTimestamp").isEmpty()) {
+    if (pod.isDeleting()) {
       deleted();
     }
   }
@@ -53,20 +57,20 @@ final class PodState {
   /** Whether a container of the beginning is still to end. */
   private boolean initial() {
     var position = 0;
-    for (var status : row.at("status", "initContainerStatuses")) {
+    for (var status : pod.status().initContainerStatuses()) {
       count(status);
-      var sidecar = sidecars.contains(status.path("name").asText());
+      var sidecar = sidecars.contains(status.name());
       if (sidecar) {
-        sidecarRestarts += status.path("restartCount").asLong();
+        sidecarRestarts += status.restartCount();
         lastSidecarRestart = later(lastSidecarRestart, status);
       }
-      var done = status.at("/state/terminated/exitCode");
-      if (done.isNumber() && done.asLong() == 0) {
+      var done = status.state().terminated();
+      if (done.hasExitCode() && done.exitCode() == 0) {
         position++;
         continue;
       }
-      if (sidecar && status.path("started").asBoolean()) {
-        readyCount += status.path("ready").asBoolean() ? 1 : 0;
+      if (sidecar && status.started().orElse(false)) {
+        readyCount += status.ready() ? 1 : 0;
         position++;
         continue;
       }
@@ -76,78 +80,65 @@ final class PodState {
     return false;
   }
 
-  private String why(JsonNode status, int position) {
-    var waiting = status.at("/state/waiting/reason").asText();
-    if (status.at("/state/terminated").isObject()) {
-      return ended(status.at("/state/terminated"));
+  private String why(ContainerStatus status, int position) {
+    var waiting = status.state().waiting().reason();
+    if (status.state().terminated().isPresent()) {
+      return ended(status.state().terminated());
     }
     return !waiting.isEmpty() && !waiting.equals("PodInitializing")
         ? waiting
-        : position + "/" + row.at("spec", "initContainers").size();
+        : position + "/" + pod.spec().initContainers().size();
   }
 
-  private static String ended(JsonNode terminated) {
-    var why = terminated.path("reason").asText();
+  private static String ended(ContainerStateTerminated terminated) {
+    var why = terminated.reason();
     if (!why.isEmpty()) {
       return why;
     }
-    var signal = terminated.path("signal").asLong();
-    return signal != 0 ? "Signal:" + signal : "ExitCode:" + terminated.path("exitCode").asLong();
+    var signal = terminated.signal();
+    return signal != 0 ? "Signal:" + signal : "ExitCode:" + terminated.exitCode();
   }
 
   private void regular() {
     restarts = sidecarRestarts;
     lastRestart = lastSidecarRestart;
     var running = false;
-    var statuses = row.at("status", "containerStatuses");
+    var statuses = pod.status().containerStatuses();
     for (var i = statuses.size() - 1; i >= 0; i--) {
       var status = statuses.get(i);
       count(status);
-      var waiting = status.at("/state/waiting/reason").asText();
+      var waiting = status.state().waiting().reason();
       if (!waiting.isEmpty()) {
         reason = waiting;
-      } else if (status.at("/state/terminated").isObject()) {
-        reason = ended(status.at("/state/terminated"));
-      } else if (status.path("ready").asBoolean() && status.at("/state/running").isObject()) {
+      } else if (status.state().terminated().isPresent()) {
+        reason = ended(status.state().terminated());
+      } else if (status.ready() && status.state().running().isPresent()) {
         running = true;
         readyCount++;
       }
     }
     if (reason.equals("Completed") && running) {
-      reason = condition(row, "Ready").equals("True") ? "Running" : "NotReady";
+      reason = pod.status().isTrue("Ready") ? "Running" : "NotReady";
     }
   }
 
   private void deleted() {
-    if (row.text("status", "reason").equals("NodeLost")) {
+    if (pod.status().reason().equals("NodeLost")) {
       reason = "Unknown";
-    } else if (!PodPhase.isEnded(row.object())) {
+    } else if (!PodPhases.isEnded(pod)) {
       reason = "Terminating";
     }
   }
 
-  private void count(JsonNode status) {
-    restarts += status.path("restartCount").asLong();
+  private void count(ContainerStatus status) {
+    restarts += status.restartCount();
     lastRestart = later(lastRestart, status);
   }
 
   /** Times are all written alike, so their texts have their order. */
-  private static String later(String time, JsonNode status) {
-    var finished = status.at("/lastState/terminated/finishedAt").asText();
+  private static String later(String time, ContainerStatus status) {
+    var finished = status.lastState().terminated().finishedAtText();
     return finished.compareTo(time) > 0 ? finished : time;
-  }
-
-  static String condition(Row row, String type) {
-    for (var condition : row.at("status", "conditions")) {
-      if (is(condition, "type", type)) {
-        return condition.path("status").asText();
-      }
-    }
-    return "";
-  }
-
-  private static boolean is(JsonNode node, String field, String text) {
-    return node.path(field).asText().equals(text);
   }
 
   String reason() {
@@ -158,8 +149,8 @@ final class PodState {
     return readyCount + "/" + total;
   }
 
-  String restarts() {
+  String restarts(Instant now) {
     return restarts == 0 || lastRestart.isEmpty() ? Long.toString(restarts)
-        : restarts + " (" + row.age(lastRestart) + " ago)";
+        : restarts + " (" + Cells.age(lastRestart, now) + " ago)";
   }
 }

@@ -1,8 +1,15 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSINode;
+import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.TokenRequest;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttributesClass;
 import java.util.List;
 import java.util.Map;
 
@@ -15,102 +22,83 @@ public final class StorageColumns {
   private static final List<String> MODE_ORDER =
       List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod");
 
-  private static final Column VOLUME_MODE = Column.field("VolumeMode", Row.UNSET, "spec", "volumeMode").wide();
-  private static final Column ATTRIBUTES_CLASS =
-      Column.field("VolumeAttributesClass", Row.UNSET, "spec", "volumeAttributesClassName");
+  public static final Tables PERSISTENT_VOLUME = Columns.named(PersistentVolume::of)
+      .text("Capacity", volume -> volume.spec().capacity().texts().getOrZero("storage"))
+      .text("Access Modes", volume -> modes(volume.spec().accessModes().texts()))
+      .text("Reclaim Policy", volume -> volume.spec().persistentVolumeReclaimPolicyText())
+      .text("Status", volume -> volume.isDeleting() ? "Terminating" : volume.status().phaseText())
+      .text("Claim", StorageColumns::claim)
+      .text("StorageClass", volume -> storageClass(volume, volume.spec().storageClassName()))
+      .text("VolumeAttributesClass", Cells.UNSET, volume -> volume.spec().volumeAttributesClassName().orElse(""))
+      .text("Reason", volume -> volume.status().reason())
+      .age()
+      .text("VolumeMode", Cells.UNSET, volume -> volume.spec().volumeModeText()).wide().table();
+  public static final Tables PERSISTENT_VOLUME_CLAIM = Columns.named(PersistentVolumeClaim::of)
+      .text("Status", claim -> claim.isDeleting() ? "Terminating" : claim.status().phaseText())
+      .text("Volume", claim -> claim.spec().volumeName())
+      .text("Capacity", claim -> bound(claim) ? claim.status().capacity().texts().getOrZero("storage") : "")
+      .text("Access Modes", claim -> bound(claim) ? modes(claim.status().accessModes().texts()) : "")
+      .text("StorageClass", claim -> storageClass(claim, claim.spec().storageClassName().orElse("")))
+      .text("VolumeAttributesClass", Cells.UNSET, claim -> claim.spec().volumeAttributesClassName().orElse(""))
+      .age()
+      .text("VolumeMode", Cells.UNSET, claim -> claim.spec().volumeModeText()).wide().table();
+  public static final Tables STORAGE_CLASS = Columns.of(StorageClass::of)
+      .name(StorageColumns::className)
+      .text("Provisioner", StorageClass::provisioner)
+      .text("ReclaimPolicy", "Delete", StorageClass::reclaimPolicyText)
+      .text("VolumeBindingMode", "Immediate", StorageClass::volumeBindingModeText)
+      .flag("AllowVolumeExpansion", storageClass -> storageClass.allowVolumeExpansion().orElse(false))
+      .age().table();
+  public static final Tables VOLUME_ATTRIBUTES_CLASS = Columns.named(VolumeAttributesClass::of)
+      .text("DriverName", VolumeAttributesClass::driverName)
+      .age().table();
 
-  public static final Tables PERSISTENT_VOLUME = Tables.of(
-      Column.NAME,
-      Column.field("Capacity", "", "spec", "capacity", "storage"),
-      Column.text("Access Modes", row -> modes(row.at("spec", "accessModes"))),
-      Column.field("Reclaim Policy", "", "spec", "persistentVolumeReclaimPolicy"),
-      Column.text("Status", StorageColumns::phase),
-      Column.text("Claim", StorageColumns::claim),
-      Column.text("StorageClass", StorageColumns::storageClass),
-      ATTRIBUTES_CLASS,
-      Column.field("Reason", "", "status", "reason"),
-      Column.AGE, VOLUME_MODE);
-  public static final Tables PERSISTENT_VOLUME_CLAIM = Tables.of(
-      Column.NAME,
-      Column.text("Status", StorageColumns::phase),
-      Column.field("Volume", "", "spec", "volumeName"),
-      Column.text("Capacity", row -> bound(row) ? row.text("status", "capacity", "storage") : ""),
-      Column.text("Access Modes", row -> bound(row) ? modes(row.at("status", "accessModes")) : ""),
-      Column.text("StorageClass", StorageColumns::storageClass),
-      ATTRIBUTES_CLASS,
-      Column.AGE, VOLUME_MODE);
-  public static final Tables STORAGE_CLASS = Tables.of(
-      new Column("Name", "string", "name", "", 0, StorageColumns::className),
-      Column.field("Provisioner", "", "provisioner"),
-      Column.field("ReclaimPolicy", "Delete", "reclaimPolicy"),
-      Column.field("VolumeBindingMode", "Immediate", "volumeBindingMode"),
-      Column.flag("AllowVolumeExpansion", row -> row.at("allowVolumeExpansion").asBoolean()),
-      Column.AGE);
-  public static final Tables VOLUME_ATTRIBUTES_CLASS = Tables.of(
-      Column.NAME, Column.field("DriverName", "", "driverName"), Column.AGE);
-
-  public static final Tables CSI_NODE = Tables.of(
-      Column.NAME, Column.number("Drivers", row -> row.at("spec", "drivers").size()), Column.AGE);
-  public static final Tables CSI_DRIVER = Tables.of(
-      Column.NAME,
-      Column.flag("AttachRequired", row -> row.at("spec", "attachRequired").asBoolean(true)),
-      Column.flag("PodInfoOnMount", row -> row.at("spec", "podInfoOnMount").asBoolean()),
-      Column.flag("StorageCapacity", row -> row.at("spec", "storageCapacity").asBoolean()),
-      Column.text("TokenRequests", row ->
-          row.at("spec", "tokenRequests").isEmpty() ? Row.UNSET
-              : Row.joined(row.at("spec", "tokenRequests"), "audience")),
-      Column.flag("RequiresRepublish", row -> row.at("spec", "requiresRepublish").asBoolean()),
-      Column.text("Modes", row -> Row.orNone(String.join(",", texts(row.at("spec", "volumeLifecycleModes"))))),
-      Column.AGE);
-  public static final Tables CSI_STORAGE_CAPACITY = Tables.of(
-      Column.NAME,
-      Column.field("StorageClassName", "", "storageClassName"),
-      Column.field("Capacity", Row.UNSET, "capacity"));
-  public static final Tables VOLUME_ATTACHMENT = Tables.of(
-      Column.NAME,
-      Column.field("Attacher", "", "spec", "attacher"),
-      Column.field("PV", "", "spec", "source", "persistentVolumeName"),
-      Column.field("Node", "", "spec", "nodeName"),
-      Column.flag("Attached", row -> row.at("status", "attached").asBoolean()),
-      Column.AGE);
+  public static final Tables CSI_NODE = Columns.named(CSINode::of)
+      .number("Drivers", node -> node.spec().drivers().size())
+      .age().table();
+  public static final Tables CSI_DRIVER = Columns.named(CSIDriver::of)
+      .flag("AttachRequired", driver -> driver.spec().attachRequired().orElse(true))
+      .flag("PodInfoOnMount", driver -> driver.spec().podInfoOnMount().orElse(false))
+      .flag("StorageCapacity", driver -> driver.spec().storageCapacity().orElse(false))
+      .text("TokenRequests", driver ->
+          driver.spec().tokenRequests().isEmpty() ? Cells.UNSET
+              : Cells.joined(driver.spec().tokenRequests(), TokenRequest::audience))
+      .flag("RequiresRepublish", driver -> driver.spec().requiresRepublish().orElse(false))
+      .text("Modes", driver -> Cells.orNone(String.join(",", driver.spec().volumeLifecycleModes())))
+      .age().table();
+  public static final Tables CSI_STORAGE_CAPACITY = Columns.named(CSIStorageCapacity::of)
+      .text("StorageClassName", CSIStorageCapacity::storageClassName)
+      .text("Capacity", Cells.UNSET, CSIStorageCapacity::capacityText).table();
+  public static final Tables VOLUME_ATTACHMENT = Columns.named(VolumeAttachment::of)
+      .text("Attacher", attachment -> attachment.spec().attacher())
+      .text("PV", attachment -> attachment.spec().source().persistentVolumeName().orElse(""))
+      .text("Node", attachment -> attachment.spec().nodeName())
+      .flag("Attached", attachment -> attachment.status().attached())
+      .age().table();
 
   private StorageColumns() {}
 
   /** The annotation has precedence over the newer field. */
-  private static String storageClass(Row row) {
-    var annotated = row.text("metadata", "annotations", "volume.beta.kubernetes.io/storage-class");
-    return annotated.isEmpty() ? row.text("spec", "storageClassName") : annotated;
+  private static String storageClass(ApiObject object, String field) {
+    return Cells.or(object.annotation("volume.beta.kubernetes.io/storage-class"), field);
   }
 
-  private static String phase(Row row) {
-    return row.text("metadata", "deletionTimestamp").isEmpty() ? row.text("status", "phase") : "Terminating";
+  private static boolean bound(PersistentVolumeClaim claim) {
+    return !claim.spec().volumeName().isEmpty();
   }
 
-  private static boolean bound(Row row) {
-    return !row.text("spec", "volumeName").isEmpty();
+  private static String claim(PersistentVolume volume) {
+    var claim = volume.spec().claimRef();
+    return claim.isPresent() ? claim.namespace() + "/" + claim.name() : "";
   }
 
-  private static String claim(Row row) {
-    var claim = row.at("spec", "claimRef");
-    return claim.isObject() ? claim.path("namespace").asText() + "/" + claim.path("name").asText() : "";
-  }
-
-  private static String modes(JsonNode modes) {
-    var given = texts(modes);
+  private static String modes(List<String> given) {
     return String.join(",", MODE_ORDER.stream().filter(given::contains).map(MODES::get).toList());
   }
 
-  private static List<String> texts(JsonNode list) {
-    var texts = new ArrayList<String>();
-    list.forEach(item -> texts.add(item.asText()));
-    return texts;
-  }
-
-  private static JsonNode className(Row row) {
-    var annotations = row.at("metadata", "annotations");
-    var isDefault = annotations.path("storageclass.kubernetes.io/is-default-class").asText().equals("true")
-        || annotations.path("storageclass.beta.kubernetes.io/is-default-class").asText().equals("true");
-    var name = row.text("metadata", "name");
-    return TextNode.valueOf(isDefault ? name + " (default)" : name);
+  private static String className(StorageClass storageClass) {
+    var isDefault = storageClass.annotation("storageclass.kubernetes.io/is-default-class").equals("true")
+        || storageClass.annotation("storageclass.beta.kubernetes.io/is-default-class").equals("true");
+    return isDefault ? storageClass.name() + " (default)" : storageClass.name();
   }
 }

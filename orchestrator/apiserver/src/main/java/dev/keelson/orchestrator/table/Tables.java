@@ -4,14 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The table of one kind, {@code meta.k8s.io/v1 Table}, complete or row by row. Immutable. */
 public final class Tables {
   /** Of kinds without a table of their own: their name and when they were created. */
-  public static final Tables PLAIN = of(Column.NAME, Column.CREATED_AT);
+  public static final Tables PLAIN = Columns.named(ApiObject::of)
+      .date("Created At", (object, _) -> object.metadata().creationTimestampText()).table();
 
   /** How much of the object goes with its row ({@code includeObject}). */
   public enum Include {
@@ -20,40 +22,32 @@ public final class Tables {
     OBJECT
   }
 
-  private final List<Column> columns;
+  private final Columns<?> columns;
 
-  private Tables(List<Column> columns) {
-    this.columns = List.copyOf(columns);
-  }
-
-  static Tables of(Column... columns) {
-    return new Tables(List.of(columns));
+  Tables(Columns<?> columns) {
+    this.columns = columns;
   }
 
   /** Of a custom resource: its definition's {@code additionalPrinterColumns}; without any, name and age. */
-  public static Tables custom(JsonNode printerColumns) {
-    var columns = new ArrayList<Column>();
-    columns.add(Column.NAME);
-    printerColumns.forEach(column -> columns.add(CustomColumns.of(column)));
-    if (columns.size() == 1) {
-      columns.add(new Column("Age", "date", "", "", 0, Column.AGE.cell()));
+  public static Tables custom(List<CustomResourceColumnDefinition> printerColumns) {
+    var columns = Columns.named(ApiObject::of);
+    for (var column : printerColumns) {
+      columns = columns.add(CustomColumns.of(column));
     }
-    return new Tables(columns);
+    return (printerColumns.isEmpty() ? columns.date("Age", Cells::ageOf) : columns).table();
   }
 
   /** What every answer of this table begins with. */
   public ArrayNode columnDefinitions() {
-    var definitions = JsonNodeFactory.instance.arrayNode(columns.size());
-    columns.forEach(column -> definitions.add(column.definition()));
+    var definitions = JsonNodeFactory.instance.arrayNode(columns.all().size());
+    columns.all().forEach(column -> definitions.add(column.definition()));
     return definitions;
   }
 
   /** {@code {cells, object}}. */
   public ObjectNode row(JsonNode object, Include include, Instant now) {
     var row = JsonNodeFactory.instance.objectNode();
-    var cells = row.putArray("cells");
-    var shown = new Row(object, now);
-    columns.forEach(column -> cells.add(column.cell().apply(shown)));
+    columns.addCells(row.putArray("cells"), object, now);
     switch (include) {
       case NONE -> row.putNull("object");
       case METADATA -> row.set("object", Partial.of(object));

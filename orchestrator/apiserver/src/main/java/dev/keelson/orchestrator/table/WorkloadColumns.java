@@ -1,7 +1,14 @@
 package dev.keelson.orchestrator.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import dev.keelson.orchestrator.value.HumanDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,125 +16,112 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 
-
 /** The columns of objects that create pods. */
 public final class WorkloadColumns {
-  private static final Column CONTAINERS =
-      Column.text("Containers", row -> Row.joined(template(row).path("containers"), "name")).wide();
-  private static final Column IMAGES =
-      Column.text("Images", row -> Row.joined(template(row).path("containers"), "image")).wide();
-  private static final Column SELECTOR =
-      Column.text("Selector", row -> selector(row.at("spec", "selector"))).wide();
-
-  public static final Tables DEPLOYMENT = Tables.of(
-      Column.NAME,
-      Column.text("Ready", WorkloadColumns::ready),
-      Column.count("Up-to-date", "status", "updatedReplicas"),
-      Column.count("Available", "status", "availableReplicas"),
-      Column.AGE, CONTAINERS, IMAGES, SELECTOR);
-  public static final Tables REPLICA_SET = replicas(SELECTOR);
-  public static final Tables REPLICATION_CONTROLLER = replicas(
-      Column.text("Selector", row -> Row.labels(row.at("spec", "selector"))).wide());
-  public static final Tables STATEFUL_SET = Tables.of(
-      Column.NAME, Column.text("Ready", WorkloadColumns::ready), Column.AGE, CONTAINERS, IMAGES);
-  public static final Tables DAEMON_SET = Tables.of(
-      Column.NAME,
-      Column.count("Desired", "status", "desiredNumberScheduled"),
-      Column.count("Current", "status", "currentNumberScheduled"),
-      Column.count("Ready", "status", "numberReady"),
-      Column.count("Up-to-date", "status", "updatedNumberScheduled"),
-      Column.count("Available", "status", "numberAvailable"),
-      Column.text("Node Selector", row -> Row.labels(template(row).path("nodeSelector"))),
-      Column.AGE, CONTAINERS, IMAGES, SELECTOR);
-  public static final Tables JOB = Tables.of(
-      Column.NAME,
-      Column.text("Status", WorkloadColumns::jobStatus),
-      Column.text("Completions", WorkloadColumns::completions),
-      Column.text("Duration", WorkloadColumns::jobDuration),
-      Column.AGE, CONTAINERS, IMAGES, SELECTOR);
-  public static final Tables CRON_JOB = Tables.of(
-      Column.NAME,
-      Column.field("Schedule", "", "spec", "schedule"),
-      Column.field("Timezone", Row.NONE, "spec", "timeZone"),
-      Column.text("Suspend", row -> row.at("spec", "suspend").asBoolean() ? "True" : "False"),
-      Column.number("Active", row -> row.at("status", "active").size()),
-      Column.text("Last Schedule", row -> row.text("status", "lastScheduleTime").isEmpty()
-          ? Row.NONE
-          : row.age("status", "lastScheduleTime")),
-      Column.AGE, CONTAINERS, IMAGES, SELECTOR);
-  public static final Tables CONTROLLER_REVISION = Tables.of(
-      Column.NAME,
-      Column.text("Controller", WorkloadColumns::owner),
-      Column.count("Revision", "revision"),
-      Column.AGE);
+  public static final Tables DEPLOYMENT = Columns.named(Deployment::of)
+      .text("Ready", deployment -> deployment.status().readyReplicas() + "/" + deployment.spec().replicas().orElse(0))
+      .number("Up-to-date", deployment -> deployment.status().updatedReplicas())
+      .number("Available", deployment -> deployment.status().availableReplicas())
+      .age()
+      .containers(deployment -> deployment.spec().template())
+      .text("Selector", Cells.NONE,
+          deployment -> LabelSelector.of(deployment.spec().selector()).toString()).wide().table();
+  public static final Tables REPLICA_SET = Columns.named(ReplicaSet::of)
+      .number("Desired", set -> set.spec().replicas().orElse(0))
+      .number("Current", set -> set.status().replicas())
+      .number("Ready", set -> set.status().readyReplicas())
+      .age()
+      .containers(set -> set.spec().template())
+      .text("Selector", Cells.NONE, set -> LabelSelector.of(set.spec().selector()).toString()).wide().table();
+  public static final Tables REPLICATION_CONTROLLER = Columns.named(ReplicationController::of)
+      .number("Desired", controller -> controller.spec().replicas().orElse(0))
+      .number("Current", controller -> controller.status().replicas())
+      .number("Ready", controller -> controller.status().readyReplicas())
+      .age()
+      .containers(controller -> controller.spec().template())
+      .text("Selector", controller -> Cells.labels(controller.spec().selector())).wide().table();
+  public static final Tables STATEFUL_SET = Columns.named(StatefulSet::of)
+      .text("Ready", set -> set.status().readyReplicas() + "/" + set.spec().replicas().orElse(0))
+      .age()
+      .containers(set -> set.spec().template()).table();
+  public static final Tables DAEMON_SET = Columns.named(DaemonSet::of)
+      .number("Desired", set -> set.status().desiredNumberScheduled())
+      .number("Current", set -> set.status().currentNumberScheduled())
+      .number("Ready", set -> set.status().numberReady())
+      .number("Up-to-date", set -> set.status().updatedNumberScheduled())
+      .number("Available", set -> set.status().numberAvailable())
+      .text("Node Selector", set -> Cells.labels(set.spec().template().spec().nodeSelector()))
+      .age()
+      .containers(set -> set.spec().template())
+      .text("Selector", Cells.NONE, set -> LabelSelector.of(set.spec().selector()).toString()).wide().table();
+  public static final Tables JOB = Columns.named(Job::of)
+      .text("Status", WorkloadColumns::jobStatus)
+      .text("Completions", WorkloadColumns::completions)
+      .timed("Duration", WorkloadColumns::jobDuration)
+      .age()
+      .containers(job -> job.spec().template())
+      .text("Selector", Cells.NONE, job -> LabelSelector.of(job.spec().selector()).toString()).wide().table();
+  public static final Tables CRON_JOB = Columns.named(CronJob::of)
+      .text("Schedule", cronJob -> cronJob.spec().schedule())
+      .text("Timezone", Cells.NONE, cronJob -> cronJob.spec().timeZone().orElse(""))
+      .text("Suspend", cronJob -> cronJob.spec().suspend().orElse(false) ? "True" : "False")
+      .number("Active", cronJob -> cronJob.status().active().size())
+      .timed("Last Schedule", (cronJob, now) ->
+          cronJob.status().hasLastScheduleTime() ? Cells.age(cronJob.status().lastScheduleTimeText(), now) : Cells.NONE)
+      .age()
+      .containers(cronJob -> cronJob.spec().jobTemplate().spec().template())
+      .text("Selector", Cells.NONE,
+          cronJob -> LabelSelector.of(cronJob.spec().jobTemplate().spec().selector()).toString()).wide().table();
+  public static final Tables CONTROLLER_REVISION = Columns.named(ControllerRevision::of)
+      .text("Controller", WorkloadColumns::owner)
+      .number("Revision", ControllerRevision::revision)
+      .age().table();
 
   private WorkloadColumns() {}
 
-  private static Tables replicas(Column selector) {
-    return Tables.of(
-        Column.NAME,
-        Column.count("Desired", "spec", "replicas"),
-        Column.count("Current", "status", "replicas"),
-        Column.count("Ready", "status", "readyReplicas"),
-        Column.AGE, CONTAINERS, IMAGES, selector);
-  }
-
-  private static JsonNode template(Row row) {
-    var job = row.at("spec", "jobTemplate", "spec", "template", "spec");
-    return job.isMissingNode() ? row.at("spec", "template", "spec") : job;
-  }
-
-  static String selector(JsonNode selector) {
-    return Row.orNone(LabelSelector.of(selector).toString());
-  }
-
-  private static String ready(Row row) {
-    return row.number("status", "readyReplicas") + "/" + row.number("spec", "replicas");
-  }
-
-  private static String jobStatus(Row row) {
+  private static String jobStatus(Job job) {
     for (var type : List.of("Complete", "Failed", "Suspended", "FailureTarget", "SuccessCriteriaMet")) {
-      if (PodState.condition(row, type).equals("True")) {
+      if (job.status().isTrue(type)) {
         return type;
       }
     }
-    return row.text("metadata", "deletionTimestamp").isEmpty() ? "Running" : "Terminating";
+    return job.isDeleting() ? "Terminating" : "Running";
   }
 
-  private static String completions(Row row) {
-    var succeeded = row.number("status", "succeeded");
-    if (row.at("spec", "completions").isNumber()) {
-      return succeeded + "/" + row.number("spec", "completions");
+  private static String completions(Job job) {
+    var succeeded = job.status().succeeded();
+    if (job.spec().hasCompletions()) {
+      return succeeded + "/" + job.spec().completions().orElse(0);
     }
-    var parallelism = row.number("spec", "parallelism");
+    var parallelism = job.spec().parallelism().orElse(0);
     return succeeded + (parallelism > 1 ? "/1 of " + parallelism : "/1");
   }
 
-  private static String jobDuration(Row row) {
-    var start = row.text("status", "startTime");
+  private static String jobDuration(Job job, Instant now) {
+    var start = job.status().startTimeText();
     if (start.isEmpty()) {
       return "";
     }
-    var end = row.text("status", "completionTime");
+    var end = job.status().completionTimeText();
     try {
       return end.isEmpty()
-          ? row.age(start)
+          ? Cells.age(start, now)
           : HumanDuration.of(Duration.between(Instant.parse(start), Instant.parse(end)));
     } catch (DateTimeParseException notATime) {
-      return Row.UNKNOWN;
+      return Cells.UNKNOWN;
     }
   }
 
-  private static String owner(Row row) {
-    for (var owner : row.at("metadata", "ownerReferences")) {
-      if (owner.path("controller").asBoolean()) {
-        var version = owner.path("apiVersion").asText();
+  private static String owner(ControllerRevision revision) {
+    for (var owner : revision.metadata().ownerReferences()) {
+      if (owner.controller().orElse(false)) {
+        var version = owner.apiVersion();
         var group = version.contains("/") ? "." + version.substring(0, version.indexOf('/')) : "";
-        var kind = owner.path("kind").asText().toLowerCase(Locale.ROOT);
-        return kind + group + "/" + owner.path("name").asText();
+        var kind = owner.kind().toLowerCase(Locale.ROOT);
+        return kind + group + "/" + owner.name();
       }
     }
-    return Row.NONE;
+    return Cells.NONE;
   }
 
 }

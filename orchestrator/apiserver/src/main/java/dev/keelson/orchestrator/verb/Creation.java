@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.ArrayList;
 import java.util.Optional;
 
@@ -96,7 +97,7 @@ public final class Creation {
     }
     kinds.prepareCreate(resource, object, write.user());
     if (resource.has(Trait.GENERATION)) {
-      Metadata.of(object).put("generation", 1);
+      ApiObject.of(object).editMetadata().setGeneration(1);
     }
     var validating = kinds.validating(write.subject().requested(), resource);
     var errors = kinds.checkCreate(validating, object);

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.verb;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionCondition;
+import java.time.Instant;
 
 /** Keeps the definition of a custom resource until its objects are deleted. */
 final class Definitions {
@@ -16,21 +16,18 @@ final class Definitions {
   }
 
   /** As in Kubernetes, the propagation policy has no effect, and the generation stays. */
-  static void terminate(ObjectNode object, String now) {
-    if (Metadata.isDeleting(object)) {
+  static void terminate(CustomResourceDefinition definition, Instant now) {
+    if (definition.isDeleting()) {
       return;
     }
-    Metadata.of(object).put("deletionTimestamp", now);
-    var status = object.withObjectProperty("status");
-    var conditions = status.path("conditions") instanceof ArrayNode known ? known : status.putArray("conditions");
-    conditions.removeIf(condition -> condition.path("type").asText().equals("Terminating"));
-    conditions.addObject().put("type", "Terminating").put("status", "True").put("lastTransitionTime", now)
-        .put("reason", "InstanceDeletionPending")
-        .put("message", "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon");
-    var finalizers = Metadata.finalizers(object);
+    var finalizers = definition.editMetadata().setDeletionTimestamp(now).editFinalizers();
+    var conditions = definition.editStatus().editConditions();
+    conditions.removeIf(condition -> condition.type().equals("Terminating"));
+    conditions.add(CustomResourceDefinitionCondition.empty().setType("Terminating").setStatus("True")
+        .setLastTransitionTime(now).setReason("InstanceDeletionPending")
+        .setMessage("CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"));
     if (!finalizers.contains(CLEANUP)) {
       finalizers.add(CLEANUP);
-      Metadata.finalizers(object, finalizers);
     }
   }
 }

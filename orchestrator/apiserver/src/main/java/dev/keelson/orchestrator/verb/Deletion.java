@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.verb;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
@@ -9,8 +8,10 @@ import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.value.Trees;
-import dev.keelson.orchestrator.verb.DeleteOptions.Propagation;
+import dev.keelson.orchestrator.verb.DeleteRequest.Propagation;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -42,12 +43,12 @@ public final class Deletion {
     this.clock = clock;
   }
 
-  public Outcome delete(Write write, ObjectRegistry objects, DeleteOptions options) {
+  public Outcome delete(Write write, ObjectRegistry objects, DeleteRequest options) {
     return delete(write, objects, options, _ -> { });
   }
 
   /** Also applies {@code change} to the object, in the write that marks it for deletion. */
-  public Outcome delete(Write write, ObjectRegistry objects, DeleteOptions options, Consumer<ObjectNode> change) {
+  public Outcome delete(Write write, ObjectRegistry objects, DeleteRequest options, Consumer<ObjectNode> change) {
     for (int tried = 1; tried <= TRIES_MAX; tried++) {
       var old = objects.find(write.subject().namespace(), write.subject().name()).orElseThrow(write::notFound);
       check(write, options, old);
@@ -90,38 +91,38 @@ public final class Deletion {
     return last;
   }
 
-  private ObjectNode marked(Resource resource, ObjectNode old, DeleteOptions options) {
+  private ObjectNode marked(Resource resource, ObjectNode old, DeleteRequest options) {
     var object = old.deepCopy();
     if (Definitions.isOne(resource)) {
-      Definitions.terminate(object, now().toString());
+      Definitions.terminate(CustomResourceDefinition.of(object), now());
       return object;
     }
     propagate(resource, object, options);
-    var metadata = Metadata.of(object);
+    var metadata = ApiObject.of(object).editMetadata();
     if (Metadata.isDeleting(old)) {
       Grace.shorten(metadata, options.graceSeconds());
       return object;
     }
     long grace = Grace.seconds(resource, old, options.graceSeconds());
-    metadata.put("deletionTimestamp", now().plusSeconds(grace).toString());
+    metadata.setDeletionTimestampText(now().plusSeconds(grace).toString());
     if (Namespaces.isOne(resource)) {
       Namespaces.terminate(object);
       return object;
     }
-    metadata.put("deletionGracePeriodSeconds", grace);
+    metadata.setDeletionGracePeriodSeconds(grace);
     if (Metadata.generation(old) > 0) {
-      metadata.put("generation", Metadata.generation(old) + 1);
+      metadata.setGeneration(Metadata.generation(old) + 1);
     }
     return object;
   }
 
-  private static void propagate(Resource resource, ObjectNode object, DeleteOptions options) {
+  private static void propagate(Resource resource, ObjectNode object, DeleteRequest options) {
     if (resource.has(Trait.HOUR)) {
       return; // the garbage collector ignores events
     }
     var policy = options.propagation()
         .orElse(resource.has(Trait.ORPHAN) ? Propagation.ORPHAN : Propagation.BACKGROUND);
-    if (Namespaces.isOne(resource) && options.given().path("orphanDependents").equals(BooleanNode.FALSE)) {
+    if (Namespaces.isOne(resource) && options.forbidsOrphans()) {
       policy = Propagation.FOREGROUND;
     }
     var finalizers = Metadata.finalizers(object);
@@ -142,13 +143,12 @@ public final class Deletion {
 
   /** Whether nothing holds the object back any more. */
   static boolean isOver(ObjectNode object) {
-    return Metadata.isDeleting(object)
-        && Metadata.finalizers(object).isEmpty()
-        && object.path("metadata").path("deletionGracePeriodSeconds").asLong(0) == 0
-        && !Namespaces.isHeld(object);
+    var metadata = ApiObject.of(object).metadata();
+    return metadata.hasDeletionTimestamp() && metadata.finalizers().isEmpty()
+        && metadata.deletionGracePeriodSeconds().orElse(0) == 0 && !Namespaces.isHeld(object);
   }
 
-  private static void check(Write write, DeleteOptions options, ObjectNode old) {
+  private static void check(Write write, DeleteRequest options, ObjectNode old) {
     var resource = write.resource();
     if (Definitions.isOne(resource) || Namespaces.isOne(resource)) {
       checkPrecondition(resource, old, "UID", options.uid(), Metadata.uid(old));

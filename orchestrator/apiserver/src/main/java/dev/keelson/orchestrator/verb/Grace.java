@@ -1,10 +1,11 @@
 package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,12 +19,12 @@ final class Grace {
     if (!resource.has(Trait.GRACEFUL)) {
       return 0;
     }
-    boolean nobodyEndsIt = old.path("spec").path("nodeName").asText("").isEmpty()
-        || PodPhase.isEnded(old);
+    var pod = Pod.of(old);
+    boolean nobodyEndsIt = pod.spec().nodeName().isEmpty() || PodPhases.isEnded(pod);
     if (nobodyEndsIt) {
       return 0;
     }
-    return sensible(asked.orElse(old.path("spec").path("terminationGracePeriodSeconds").asLong(DEFAULT_SECONDS)));
+    return sensible(asked.orElse(pod.spec().terminationGracePeriodSeconds().orElse(DEFAULT_SECONDS)));
   }
 
   private static long sensible(long seconds) {
@@ -31,13 +32,13 @@ final class Grace {
   }
 
   /** A second deletion may only make the time shorter, and only if it says how short. */
-  static void shorten(ObjectNode metadata, Optional<Long> asked) {
-    long before = metadata.path("deletionGracePeriodSeconds").asLong(0);
+  static void shorten(ObjectMeta metadata, Optional<Long> asked) {
+    long before = metadata.deletionGracePeriodSeconds().orElse(0);
     long seconds = asked.map(Grace::sensible).orElse(before);
     if (seconds < before) {
-      var end = Instant.parse(metadata.path("deletionTimestamp").asText());
-      metadata.put("deletionTimestamp", end.minusSeconds(before - seconds).toString());
-      metadata.put("deletionGracePeriodSeconds", seconds);
+      var end = Instant.parse(metadata.deletionTimestampText());
+      metadata.setDeletionTimestampText(end.minusSeconds(before - seconds).toString());
+      metadata.setDeletionGracePeriodSeconds(seconds);
     }
   }
 }

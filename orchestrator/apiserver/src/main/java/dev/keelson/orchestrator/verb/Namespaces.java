@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.NamespacePhase;
 
 /** Keeps a namespace until its content is deleted: its finalizers are in its spec. */
 final class Namespaces {
@@ -14,11 +17,11 @@ final class Namespaces {
 
   static void terminate(ObjectNode object) {
     if (isHeld(object)) {
-      object.withObjectProperty("status").put("phase", "Terminating");
+      Namespace.of(object).editStatus().setPhase(NamespacePhase.TERMINATING);
     }
   }
 
   static boolean isHeld(JsonNode object) {
-    return object.path("kind").asText("").equals("Namespace") && !object.path("spec").path("finalizers").isEmpty();
+    return ApiObject.of(object).kind().equals("Namespace") && !Namespace.of(object).spec().finalizers().isEmpty();
   }
 }

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.verb;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.function.Consumer;
@@ -14,18 +13,20 @@ public final class OwnerReferences {
 
   /** Kubernetes words its warning differently if the object is {@code patched}. */
   public static void deduplicate(ObjectNode object, boolean patched, Consumer<String> warnings) {
-    if (!(object.path("metadata").path("ownerReferences") instanceof ArrayNode owners) || owners.size() < 2) {
+    var metadata = ApiObject.of(object).metadata();
+    var owners = metadata.ownerReferences();
+    if (owners.size() < 2) {
       return;
     }
-    var distinct = new LinkedHashSet<JsonNode>();
+    var distinct = new LinkedHashSet<OwnerReference>();
     var repeated = new ArrayList<String>();
     for (var owner : owners) {
       if (!distinct.add(owner)) {
-        repeated.add(owner.path("uid").asText());
+        repeated.add(owner.uid());
       }
     }
     if (!repeated.isEmpty()) {
-      Metadata.of(object).putArray("ownerReferences").addAll(distinct); // the old list may be shared
+      metadata.setOwnerReferences(distinct); // the old list may be shared
       warnings.accept(".metadata.ownerReferences contains duplicate entries"
           + (patched ? " after mutating admission happens" : "") + "; API server dedups owner references in 1.20+, and"
           + " may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: "

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.check.TypedEquality;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
@@ -115,7 +116,7 @@ final class Split {
     if (!Metadata.of(object).has("deletionGracePeriodSeconds")) {
       Metadata.keep(object, old, "deletionGracePeriodSeconds");
     }
-    Metadata.of(object).remove("selfLink");
+    ApiObject.of(object).editMetadata().removeSelfLink();
     Metadata.keep(object, old, "resourceVersion");
   }
 

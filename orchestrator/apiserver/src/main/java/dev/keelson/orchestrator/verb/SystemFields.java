@@ -3,9 +3,9 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Times;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -16,10 +16,6 @@ public final class SystemFields {
 
   private static final int SUFFIX_LENGTH = 5;
   private static final int NAME_LENGTH_MAX = 63;
-
-  /** What only the server sets. */
-  private static final List<String> SYSTEM =
-      List.of("resourceVersion", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds");
 
   private final InstantSource clock;
   private final RandomGenerator random;
@@ -33,22 +29,23 @@ public final class SystemFields {
     if (!Metadata.resourceVersion(object).isEmpty()) {
       throw Refusals.badRequest("resourceVersion should not be set on objects to be created");
     }
-    var metadata = Metadata.of(object);
-    metadata.remove(SYSTEM);
+    var metadata = ApiObject.of(object).editMetadata();
+    // Only the server sets these.
+    metadata.removeResourceVersion().removeSelfLink().removeDeletionTimestamp().removeDeletionGracePeriodSeconds();
     if (write.resource().namespaced()) {
-      metadata.put("namespace", write.subject().namespace());
+      metadata.setNamespace(write.subject().namespace());
     } else {
-      metadata.remove("namespace");
+      metadata.removeNamespace();
     }
-    if (Metadata.name(object).isEmpty() && !Metadata.text(object, "generateName").isEmpty()) {
-      metadata.put("name", name(Metadata.text(object, "generateName")));
+    if (metadata.name().isEmpty() && !metadata.generateName().isEmpty()) {
+      metadata.setName(name(metadata.generateName()));
     }
     identify(object);
   }
 
   /** What every object has: an identity and a creation time. */
   public void identify(ObjectNode object) {
-    Metadata.of(object).put("uid", uid()).put("creationTimestamp", now());
+    ApiObject.of(object).editMetadata().setUid(uid()).setCreationTimestamp(clock.instant());
   }
 
   String now() {

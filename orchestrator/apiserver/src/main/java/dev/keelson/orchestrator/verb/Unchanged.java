@@ -3,14 +3,14 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.ManagedFieldsEntry;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.HashSet;
 import java.util.Set;
 
 /** Checks whether an update changes anything. */
 final class Unchanged {
-  private static final String ACCOUNT = "managedFields";
-
   private Unchanged() {}
 
   /**
@@ -22,10 +22,10 @@ final class Unchanged {
         && (Trees.same(object, old) || entries(object).equals(entries(old)));
   }
 
-  private static Set<JsonNode> entries(JsonNode object) {
-    var entries = new HashSet<JsonNode>();
-    for (var entry : object.path("metadata").path(ACCOUNT)) {
-      entries.add(entry.isObject() ? Trees.shallowCopy(entry).<JsonNode>without("time") : entry);
+  private static Set<ManagedFieldsEntry> entries(JsonNode object) {
+    var entries = new HashSet<ManagedFieldsEntry>();
+    for (var entry : ApiObject.of(object).metadata().managedFields()) {
+      entries.add(entry.isPresent() ? entry.shallowCopy().removeTime() : entry);
     }
     return entries;
   }
@@ -33,7 +33,7 @@ final class Unchanged {
   /** The members are shared, not copied: every update asks, and objects can be large. */
   private static ObjectNode withoutAccount(ObjectNode object) {
     var rest = Metadata.shallowCopy(object);
-    Metadata.of(rest).remove(ACCOUNT);
+    ApiObject.of(rest).metadata().removeManagedFields();
     return rest;
   }
 }

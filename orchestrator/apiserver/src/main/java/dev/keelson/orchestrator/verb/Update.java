@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class Update {
     var desired = change.of(Optional.empty());
     UpdateChecks.creatable(write, desired, kinds.release());
     var object = desired.object().deepCopy(); // the same object may be used the next time, and then needs its version
-    Metadata.of(object).remove("resourceVersion");
+    ApiObject.of(object).editMetadata().removeResourceVersion();
     try {
       var created = creation.create(write, objects, object, desired.accounted());
       if (write.dryRun()) {
@@ -206,7 +207,7 @@ public final class Update {
       boolean changed = COMPARED_FIRST.contains(resource.qualified()) && isNewGeneration(resource, object, old);
       kinds.prepareUpdate(resource, object, old);
       if (countsGenerations(resource) && (changed || isNewGeneration(resource, object, old))) {
-        Metadata.of(object).put("generation", Metadata.generation(old) + 1);
+        ApiObject.of(object).editMetadata().setGeneration(Metadata.generation(old) + 1);
       }
     }
     var immutable = exact ? UpdateChecks.exposeSystemFields(write, desired.object(), object, old)
@@ -280,11 +281,7 @@ public final class Update {
     if (Split.meansAnotherSpec(resource, object, old)) {
       return true;
     }
-    if (!resource.qualified().equals("deployments.apps")) {
-      return false;
-    }
-    var annotations = object.path("metadata").path("annotations");
-    var before = old.path("metadata").path("annotations");
-    return !annotations.equals(before) && !(annotations.isEmpty() && before.isEmpty());
+    return resource.qualified().equals("deployments.apps")
+        && !ApiObject.of(object).metadata().annotations().equals(ApiObject.of(old).metadata().annotations());
   }
 }

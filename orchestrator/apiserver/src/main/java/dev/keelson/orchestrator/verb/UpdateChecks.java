@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ final class UpdateChecks {
     var errors = new ArrayList<FieldError>();
     var uid = Metadata.uid(desired);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
-      Metadata.of(object).put("uid", uid);
+      ApiObject.of(object).editMetadata().setUid(uid);
       errors.add(FieldError.invalid("metadata.uid", uid, "field is immutable"));
     }
     for (var field : List.of("deletionTimestamp", "deletionGracePeriodSeconds")) {

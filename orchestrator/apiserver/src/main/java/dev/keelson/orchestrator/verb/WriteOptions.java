@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.verb;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.meta.v1.CreateOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,14 +48,8 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
   }
 
   private static ObjectNode given(Query query) {
-    var given = JsonNodeFactory.instance.objectNode();
-    query.all("dryRun").forEach(value -> given.withArrayProperty("dryRun").add(value));
-    for (var name : List.of("fieldManager", "fieldValidation")) {
-      if (!query.text(name).isEmpty()) {
-        given.put(name, query.text(name));
-      }
-    }
-    return given;
+    return CreateOptions.empty().setDryRun(query.all("dryRun")).setFieldManager(query.text("fieldManager"))
+        .setFieldValidation(query.text("fieldValidation")).omitEmpty().tree();
   }
 
   static boolean dryRun(List<String> values, List<FieldError> errors, Release release) {

@@ -2,10 +2,11 @@ package dev.keelson.orchestrator.warning;
 
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
 import dev.keelson.orchestrator.rules.network.AddressFields;
 import dev.keelson.orchestrator.value.IpForms;
 import dev.keelson.orchestrator.value.IpNetwork;
-import java.util.stream.Stream;
 
 /** Warns of IP addresses and CIDRs that are spelled ambiguously, in any built-in kind. */
 public final class AddressWarnings {
@@ -14,20 +15,20 @@ public final class AddressWarnings {
   public static void find(String kind, FieldValue object, Findings found) {
     AddressFields.addresses(kind, object).forEach(address -> address(address, found));
     if (kind.equals("Service")) {
-      address(object.at("spec", "loadBalancerIP"), found);
+      address(ServiceField.of(object).spec().loadBalancerIP(), found);
     }
     AddressFields.networks(kind, object).forEach(network -> network(network, found));
   }
 
-  /** Kubernetes names the entry of the list, not its field. */
+  /** Of a Service or an Ingress. Kubernetes names the entry of the list, not its field. */
   public static void ofLoadBalancer(FieldValue object, Findings found) {
-    object.at("status", "loadBalancer", "ingress").items()
-        .forEach(entry -> address(entry.with(entry.at("ip").node()), found));
+    ServiceField.of(object).status().loadBalancer().ingress()
+        .forEach(entry -> address(entry.with(entry.ip().node()), found));
   }
 
-  public static void ofPodStatus(FieldValue pod, Findings found) {
-    Stream.of("podIPs", "hostIPs").flatMap(list -> pod.at("status", list).items().stream())
-        .forEach(entry -> address(entry.at("ip"), found));
+  public static void ofPodStatus(PodField pod, Findings found) {
+    pod.status().podIPs().forEach(entry -> address(entry.ip(), found));
+    pod.status().hostIPs().forEach(entry -> address(entry.ip(), found));
   }
 
   private static void address(FieldValue address, Findings found) {

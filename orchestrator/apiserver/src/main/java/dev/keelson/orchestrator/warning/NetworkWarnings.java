@@ -1,7 +1,10 @@
 package dev.keelson.orchestrator.warning;
 
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceSpecField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointSliceField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressField;
 import java.util.stream.Stream;
 
 /** Warns of deprecated and ineffective fields of Services, EndpointSlices and Ingresses. */
@@ -11,49 +14,49 @@ public final class NetworkWarnings {
 
   private NetworkWarnings() {}
 
-  public static void ofService(FieldValue service, Findings found) {
-    var spec = service.at("spec");
-    if (service.at("metadata", "annotations").key(OLD_HINTS).present()) {
+  public static void ofService(ServiceField service, Findings found) {
+    var spec = service.spec();
+    if (service.metadata().annotations().key(OLD_HINTS).present()) {
       found.add("annotation " + OLD_HINTS + " is deprecated, please use service.kubernetes.io/topology-mode instead");
     }
-    if (service.release().atLeast(Release.V1_34) && spec.at("type").is("ClusterIP")
-        && spec.at("clusterIP").is("None")) {
+    if (service.release().atLeast(Release.V1_34) && spec.type().is("ClusterIP")
+        && spec.clusterIP().is("None")) {
       ofHeadless(spec, found);
     }
-    boolean hasExternalIps = !spec.at("externalIPs").blank();
+    boolean hasExternalIps = !spec.externalIPs().blank();
     if (hasExternalIps && service.release().atLeast(Release.V1_36)) {
       found.add("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
     }
     AddressWarnings.find("Service", service, found);
-    boolean isAlias = spec.at("type").is("ExternalName");
+    boolean isAlias = spec.type().is("ExternalName");
     if (isAlias && hasExternalIps) {
       found.add("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
     }
-    if (!isAlias && !spec.at("externalName").blank()) {
+    if (!isAlias && !spec.externalName().blank()) {
       found.add("spec.externalName is ignored when spec.type is not \"ExternalName\"");
     }
-    if (spec.at("trafficDistribution").is("PreferClose") && service.release().atLeast(Release.V1_35)) {
-      found.add(spec.at("trafficDistribution"), "\"PreferClose\" is deprecated; use \"PreferSameZone\"");
+    if (spec.trafficDistribution().is("PreferClose") && service.release().atLeast(Release.V1_35)) {
+      found.add(spec.trafficDistribution(), "\"PreferClose\" is deprecated; use \"PreferSameZone\"");
     }
   }
 
-  private static void ofHeadless(FieldValue spec, Findings found) {
-    Stream.of("loadBalancerIP", "externalIPs").filter(field -> !spec.at(field).blank())
-        .forEach(field -> found.add("spec." + field + " is ignored for headless services"));
-    if (spec.at("sessionAffinity").is("ClientIP")) {
+  private static void ofHeadless(ServiceSpecField spec, Findings found) {
+    Stream.of(spec.loadBalancerIP(), spec.externalIPs()).filter(field -> !field.blank())
+        .forEach(field -> found.add(field.path() + " is ignored for headless services"));
+    if (spec.sessionAffinity().is("ClientIP")) {
       found.add("spec.SessionAffinity is ignored for headless services");
     }
   }
 
-  public static void ofNewSlice(FieldValue slice, Findings found) {
-    if (slice.at("addressType").is("FQDN")) {
+  public static void ofNewSlice(EndpointSliceField slice, Findings found) {
+    if (slice.addressType().is("FQDN")) {
       found.add("spec.addressType: FQDN endpoints are deprecated");
     }
   }
 
-  public static void ofNewIngress(FieldValue ingress, Findings found) {
-    if (ingress.at("metadata", "annotations").key(OLD_CLASS).present()
-        && !ingress.at("spec", "ingressClassName").present()) {
+  public static void ofNewIngress(IngressField ingress, Findings found) {
+    if (ingress.metadata().annotations().key(OLD_CLASS).present()
+        && !ingress.spec().ingressClassName().present()) {
       found.add("annotation \"" + OLD_CLASS + "\" is deprecated, please use 'spec.ingressClassName' instead");
     }
   }

@@ -2,6 +2,12 @@ package dev.keelson.orchestrator.warning;
 
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EnvVarField;
+import dev.keelson.orchestrator.rules.fields.core.v1.HostAliasField;
+import dev.keelson.orchestrator.rules.fields.core.v1.LocalObjectReferenceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateSpecField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,42 +20,43 @@ public final class PodWarnings {
 
   private PodWarnings() {}
 
-  public static void find(FieldValue pod, Findings found) {
-    var spec = pod.at("spec");
-    var containers = Stream.of("initContainers", "containers", "ephemeralContainers")
-        .flatMap(list -> spec.at(list).items().stream()).toList();
+  public static void find(PodTemplateSpecField pod, Findings found) {
+    var spec = pod.spec();
+    var containers = Stream
+        .of(spec.initContainers(), spec.containers(), spec.ephemeralContainers().as(ContainerField::new))
+        .flatMap(ListField::stream).toList();
     SchedulingWarnings.ofNodes(spec, found);
     annotations(pod, containers, found);
-    VolumeWarnings.find(spec.at("volumes"), found);
-    duplicates(spec.at("hostAliases"), "ip", found);
-    duplicates(spec.at("imagePullSecrets"), "name", found);
-    spec.at("imagePullSecrets").items().stream().map(secret -> secret.at("name")).filter(FieldValue::blank)
+    VolumeWarnings.find(spec.volumes(), found);
+    duplicates(spec.hostAliases().stream().map(HostAliasField::ip), found);
+    duplicates(spec.imagePullSecrets().stream().map(LocalObjectReferenceField::name), found);
+    spec.imagePullSecrets().stream().map(LocalObjectReferenceField::name).filter(FieldValue::blank)
         .forEach(name -> found.add(name, "invalid empty name \"\""));
-    BYTES.forEach(name -> found.fractionalBytes(spec.at("overhead").key(name)));
+    BYTES.forEach(name -> found.fractionalBytes(spec.overhead().key(name)));
     for (var container : containers) {
       for (var name : BYTES) {
-        found.fractionalBytes(container.at("resources", "limits").key(name));
-        found.fractionalBytes(container.at("resources", "requests").key(name));
+        found.fractionalBytes(container.resources().limits().key(name));
+        found.fractionalBytes(container.resources().requests().key(name));
       }
-      variables(container.at("env"), found);
+      variables(container.env(), found);
     }
     PortWarnings.find(containers, found);
-    var grace = spec.at("terminationGracePeriodSeconds");
+    var grace = spec.terminationGracePeriodSeconds();
     if (grace.number() < 0) {
       found.add(grace, "must be >= 0; negative values are invalid and will be treated as 1");
     }
     SchedulingWarnings.ofPods(spec, found);
   }
 
-  private static void annotations(FieldValue pod, List<FieldValue> containers, Findings found) {
-    var annotations = pod.at("metadata", "annotations");
+  private static void annotations(PodTemplateSpecField pod, List<ContainerField> containers, Findings found) {
+    var annotations = pod.metadata().annotations();
     if (annotations.blank()) {
       return;
     }
-    var context = pod.at("spec", "securityContext");
+    var context = pod.spec().securityContext();
     for (var container : containers) {
-      if (!context.at("appArmorProfile").present() && !container.at("securityContext", "appArmorProfile").present()) {
-        ifPresent(annotations.key("container.apparmor.security.beta.kubernetes.io/" + container.at("name").text()),
+      if (!context.appArmorProfile().present() && !container.securityContext().appArmorProfile().present()) {
+        ifPresent(annotations.key("container.apparmor.security.beta.kubernetes.io/" + container.name().text()),
             "deprecated since v1.30; use the \"appArmorProfile\" field instead", found);
       }
     }
@@ -57,12 +64,12 @@ public final class PodWarnings {
         "non-functional in v1.16+; use the \"priorityClassName\" field instead", found);
     ifPresent(annotations.key("security.alpha.kubernetes.io/sysctls"), SYSCTLS, found);
     ifPresent(annotations.key("security.alpha.kubernetes.io/unsafe-sysctls"), SYSCTLS, found);
-    if (!context.at("seccompProfile").present()) {
+    if (!context.seccompProfile().present()) {
       ifPresent(annotations.key("seccomp.security.alpha.kubernetes.io/pod"), SECCOMP, found);
     }
     for (var container : containers) {
-      if (!container.at("securityContext", "seccompProfile").present()) {
-        ifPresent(annotations.key("container.seccomp.security.alpha.kubernetes.io/" + container.at("name").text()),
+      if (!container.securityContext().seccompProfile().present()) {
+        ifPresent(annotations.key("container.seccomp.security.alpha.kubernetes.io/" + container.name().text()),
             SECCOMP, found);
       }
     }
@@ -74,22 +81,21 @@ public final class PodWarnings {
     }
   }
 
-  private static void duplicates(FieldValue list, String field, Findings found) {
+  private static void duplicates(Stream<FieldValue> values, Findings found) {
     var seen = new HashSet<String>();
-    for (var item : list.items()) {
-      var value = item.at(field);
+    for (var value : values.toList()) {
       if (!seen.add(value.text())) {
-        found.add(value, "duplicate " + field + " " + GoQuote.quote(value.text()));
+        found.add(value, "duplicate " + value.fieldName() + " " + GoQuote.quote(value.text()));
       }
     }
   }
 
   /** A second definition is intended if it extends the first one: {@code $(PATH):/opt}. */
-  private static void variables(FieldValue variables, Findings found) {
+  private static void variables(ListField<EnvVarField> variables, Findings found) {
     var seen = new HashSet<String>();
-    for (var variable : variables.items()) {
-      var name = variable.at("name").text();
-      var value = variable.at("value").text();
+    for (var variable : variables) {
+      var name = variable.name().text();
+      var value = variable.value().text();
       if (!seen.add(name) && (!value.contains("$(" + name + ")") || value.equals("$(" + name + ")"))) {
         found.add(variable,
             "hides previous definition of " + GoQuote.quote(name) + ", which may be dropped when using apply");

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.warning;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerPortField;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,25 +11,25 @@ import java.util.Optional;
 final class PortWarnings {
   private PortWarnings() {}
 
-  static void find(List<FieldValue> containers, Findings found) {
-    var ports = containers.stream().flatMap(container -> container.at("ports").items().stream())
+  static void find(List<ContainerField> containers, Findings found) {
+    var ports = containers.stream().flatMap(container -> container.ports().stream())
         .limit(Findings.COMPARED_MAX).toList();
-    var byNumber = new HashMap<String, List<FieldValue>>();
+    var byNumber = new HashMap<String, List<ContainerPortField>>();
     for (var port : ports) {
-      if (!port.at("hostIP").blank() && port.at("hostPort").number() == 0) {
+      if (!port.hostIP().blank() && port.hostPort().number() == 0) {
         found.add(port, "hostIP set without hostPort: {Name:%s HostPort:0 ContainerPort:%s Protocol:%s HostIP:%s}"
-            .formatted(port.at("name").text(), port.at("containerPort").text(), port.at("protocol").text(),
-                port.at("hostIP").text()));
+            .formatted(port.name().text(), port.containerPort().text(), port.protocol().text(),
+                port.hostIP().text()));
       }
       var earlier = byNumber.computeIfAbsent(
-          port.at("containerPort").text() + "/" + port.at("protocol").text(), _ -> new ArrayList<>());
+          port.containerPort().text() + "/" + port.protocol().text(), _ -> new ArrayList<>());
       earlier.forEach(other ->
           collision(port, other).ifPresent(kind -> found.add(port, kind + " port definition with " + other.path())));
       earlier.add(port);
     }
-    var byName = new HashMap<String, FieldValue>();
+    var byName = new HashMap<String, ContainerPortField>();
     for (var port : ports) {
-      var name = port.at("name").text();
+      var name = port.name().text();
       var first = name.isEmpty() ? null : byName.putIfAbsent(name, port);
       if (first != null) {
         found.add(port, "duplicate port name \"" + name + "\" with " + first.path()
@@ -38,15 +39,15 @@ final class PortWarnings {
   }
 
   /** Of two ports with the same number and protocol in the pod. */
-  private static Optional<String> collision(FieldValue one, FieldValue other) {
-    boolean samePort = one.at("hostPort").number() == other.at("hostPort").number();
-    if (samePort && one.at("hostIP").is(other.at("hostIP").text())) {
+  private static Optional<String> collision(ContainerPortField one, ContainerPortField other) {
+    boolean samePort = one.hostPort().number() == other.hostPort().number();
+    if (samePort && one.hostIP().is(other.hostIP().text())) {
       return Optional.of("duplicate");
     }
-    if (one.at("hostPort").number() == 0 || other.at("hostPort").number() == 0) {
+    if (one.hostPort().number() == 0 || other.hostPort().number() == 0) {
       return Optional.of("overlapping");
     }
-    return samePort && one.at("hostIP").blank() != other.at("hostIP").blank()
+    return samePort && one.hostIP().blank() != other.hostIP().blank()
         ? Optional.of("dangerously ambiguous") : Optional.empty();
   }
 }

@@ -1,6 +1,10 @@
 package dev.keelson.orchestrator.warning;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeSelectorTermField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodAffinityField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorField;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.List;
 import java.util.Map;
@@ -8,8 +12,6 @@ import java.util.Optional;
 
 /** Warnings about deprecated node labels, and about selectors that match nothing. */
 final class SchedulingWarnings {
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
   private static final Map<String, String> DEPRECATED = Map.of(
       "beta.kubernetes.io/arch", replaced(14, "kubernetes.io/arch"),
       "beta.kubernetes.io/os", replaced(14, "kubernetes.io/os"),
@@ -24,30 +26,33 @@ final class SchedulingWarnings {
     return "deprecated since v1." + minor + "; use \"" + successor + "\" instead";
   }
 
-  static void ofNodes(FieldValue spec, Findings found) {
-    for (var key : spec.at("nodeSelector").keys()) {
-      Optional.ofNullable(DEPRECATED.get(key)).ifPresent(text -> found.add(spec.at("nodeSelector").key(key), text));
+  static void ofNodes(PodSpecField spec, Findings found) {
+    for (var key : spec.nodeSelector().keys()) {
+      Optional.ofNullable(DEPRECATED.get(key)).ifPresent(text -> found.add(spec.nodeSelector().key(key), text));
     }
-    var affinity = spec.at("affinity", "nodeAffinity");
-    affinity.at(REQUIRED, "nodeSelectorTerms").items().forEach(term -> nodeTerm(term, found));
-    affinity.at(PREFERRED).items().forEach(weighted -> nodeTerm(weighted.at("preference"), found));
-    for (var constraint : spec.at("topologySpreadConstraints").items()) {
-      label(constraint.at("topologyKey"), found);
-      selector(constraint, found);
-    }
-  }
-
-  static void ofPods(FieldValue spec, Findings found) {
-    for (var kind : List.of("podAffinity", "podAntiAffinity")) {
-      spec.at("affinity", kind, REQUIRED).items().forEach(term -> selector(term, found));
-      spec.at("affinity", kind, PREFERRED).items().forEach(weighted -> selector(weighted.at("podAffinityTerm"), found));
+    var affinity = spec.affinity().nodeAffinity();
+    affinity.requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms()
+        .forEach(term -> nodeTerm(term, found));
+    affinity.preferredDuringSchedulingIgnoredDuringExecution()
+        .forEach(weighted -> nodeTerm(weighted.preference(), found));
+    for (var constraint : spec.topologySpreadConstraints()) {
+      label(constraint.topologyKey(), found);
+      selector(constraint.labelSelector(), found);
     }
   }
 
-  private static void nodeTerm(FieldValue term, Findings found) {
-    for (var expression : term.at("matchExpressions").items()) {
-      label(expression.at("key"), found);
-      for (var value : expression.at("values").items()) {
+  static void ofPods(PodSpecField spec, Findings found) {
+    for (var terms : List.of(spec.affinity().podAffinity(), PodAffinityField.of(spec.affinity().podAntiAffinity()))) {
+      terms.requiredDuringSchedulingIgnoredDuringExecution().forEach(term -> selector(term.labelSelector(), found));
+      terms.preferredDuringSchedulingIgnoredDuringExecution()
+          .forEach(weighted -> selector(weighted.podAffinityTerm().labelSelector(), found));
+    }
+  }
+
+  private static void nodeTerm(NodeSelectorTermField term, Findings found) {
+    for (var expression : term.matchExpressions()) {
+      label(expression.key(), found);
+      for (var value : expression.values()) {
         Labels.value(value.text()).forEach(problem -> found.add(value, value.text() + " is invalid, " + problem));
       }
     }
@@ -57,9 +62,9 @@ final class SchedulingWarnings {
     Optional.ofNullable(DEPRECATED.get(key.text())).ifPresent(text -> found.add(key, key.text() + " is " + text));
   }
 
-  private static void selector(FieldValue term, Findings found) {
-    if (!term.at("labelSelector").present()) {
-      found.add(term.at("labelSelector"), "a null labelSelector results in matching no pod");
+  private static void selector(LabelSelectorField selector, Findings found) {
+    if (!selector.present()) {
+      found.add(selector, "a null labelSelector results in matching no pod");
     }
   }
 }

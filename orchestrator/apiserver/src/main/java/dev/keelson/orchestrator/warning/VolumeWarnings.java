@@ -1,7 +1,13 @@
 package dev.keelson.orchestrator.warning;
 
 import dev.keelson.base.GoQuote;
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeResourceRequirementsField;
+import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
+import dev.keelson.orchestrator.types.core.v1.KeyToPath;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,21 +16,19 @@ import java.util.Optional;
 /** Warnings about removed volume types, and about files of a volume that overwrite each other. */
 public final class VolumeWarnings {
   private static final Map<String, String> DEPRECATED = Map.of(
-      "gitRepo", "deprecated in v1.11, and disabled by default in v1.33+",
-      "photonPersistentDisk", removed(11, 16),
-      "scaleIO", removed(16, 22),
-      "flocker", removed(22, 25),
-      "storageos", removed(22, 25),
-      "quobyte", removed(22, 25),
-      "glusterfs", removed(25, 26),
-      "cephfs", removed(28, 31),
-      "rbd", removed(28, 31));
-  private static final List<String> WITH_FILES = List.of("configMap", "secret", "downwardAPI");
+      Volume.GIT_REPO_FIELD, "deprecated in v1.11, and disabled by default in v1.33+",
+      Volume.PHOTON_PERSISTENT_DISK_FIELD, removed(11, 16),
+      Volume.SCALE_IO_FIELD, removed(16, 22),
+      Volume.FLOCKER_FIELD, removed(22, 25),
+      Volume.STORAGEOS_FIELD, removed(22, 25),
+      Volume.QUOBYTE_FIELD, removed(22, 25),
+      Volume.GLUSTERFS_FIELD, removed(25, 26),
+      Volume.CEPHFS_FIELD, removed(28, 31),
+      Volume.RBD_FIELD, removed(28, 31));
 
   /** @param source what the file is projected from; empty in other volumes */
   private record VolumeFile(String path, String source) {
-    static VolumeFile of(FieldValue item, String source) {
-      var path = item.at("path").text();
+    static VolumeFile of(String path, String source) {
       int end = path.length();
       while (end > 0 && path.charAt(end - 1) == '/') {
         end--;
@@ -52,66 +56,83 @@ public final class VolumeWarnings {
   }
 
   private static String spelled(String type) {
-    return type.equals("storageos") ? "storageOS" : type;
+    return type.equals(Volume.STORAGEOS_FIELD) ? "storageOS" : type;
   }
 
-  public static void ofPersistentVolume(FieldValue spec, Findings found) {
+  public static void ofPersistentVolume(PersistentVolumeSpecField spec, Findings found) {
     DEPRECATED.forEach((type, text) -> {
-      if (spec.at(type).present() && !type.equals("flocker") && !type.equals("quobyte")) {
+      if (spec.at(type).present() && !type.equals(Volume.FLOCKER_FIELD) && !type.equals(Volume.QUOBYTE_FIELD)) {
         found.add(spec.at(spelled(type)), text);
       }
     });
+    var reclaim = spec.persistentVolumeReclaimPolicy();
+    if (reclaim.is("Recycle")) {
+      found.add(reclaim, "The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic"
+          + " provisioning.");
+    }
   }
 
-  static void find(FieldValue volumes, Findings found) {
-    for (var volume : volumes.items()) {
+  public static void ofClaim(VolumeResourceRequirementsField resources, Findings found) {
+    found.fractionalBytes(resources.requests().key("storage"));
+    found.fractionalBytes(resources.limits().key("storage"));
+  }
+
+  static void find(ListField<VolumeField> volumes, Findings found) {
+    for (var volume : volumes) {
       for (var type : volume.keys()) {
         Optional.ofNullable(DEPRECATED.get(type))
             .ifPresent(text -> found.add(volume.at(spelled(type)), text));
       }
-      var claimed = volume.at("ephemeral", "volumeClaimTemplate").at("spec", "resources");
-      found.fractionalBytes(claimed.at("requests").key("storage"));
-      found.fractionalBytes(claimed.at("limits").key("storage"));
+      ofClaim(volume.ephemeral().volumeClaimTemplate().spec().resources(), found);
     }
-    for (var volume : volumes.items()) {
-      for (var type : WITH_FILES) {
-        if (volume.at(type).present()) {
-          overlaps(volume, describe(type, volume.at(type)), files(volume.at(type), ""), found);
-        }
+    for (var field : volumes) {
+      var volume = field.view();
+      if (volume.hasConfigMap()) {
+        overlaps(volume, describe("ConfigMap", volume.configMap().name()), keys(volume.configMap().items(), ""), found);
+      }
+      if (volume.hasSecret()) {
+        overlaps(volume, describe("Secret", volume.secret().secretName()), keys(volume.secret().items(), ""), found);
+      }
+      if (volume.hasDownwardAPI()) {
+        overlaps(volume, "DownwardAPI", fields(volume.downwardAPI().items(), ""), found);
       }
       projected(volume, found);
     }
   }
 
-  private static void projected(FieldValue volume, Findings found) {
+  private static void projected(Volume volume, Findings found) {
     var files = new ArrayList<VolumeFile>();
-    for (var source : volume.at("projected", "sources").items()) {
-      if (source.blank()) {
+    for (var source : volume.projected().sources()) {
+      if (source.isEmpty()) {
         found.add(prefix(volume, "Projected") + " has no sources provided");
       }
-      WITH_FILES.stream().filter(type -> source.at(type).present())
-          .forEach(type -> files.addAll(files(source.at(type), describe(type, source.at(type)))));
-      if (source.at("serviceAccountToken").present()) {
-        files.add(VolumeFile.of(source.at("serviceAccountToken"), "ServiceAccountToken"));
+      if (source.hasConfigMap()) {
+        files.addAll(keys(source.configMap().items(), describe("ConfigMap", source.configMap().name())));
+      }
+      if (source.hasSecret()) {
+        files.addAll(keys(source.secret().items(), describe("Secret", source.secret().name())));
+      }
+      files.addAll(fields(source.downwardAPI().items(), "DownwardAPI"));
+      if (source.hasServiceAccountToken()) {
+        files.add(VolumeFile.of(source.serviceAccountToken().path(), "ServiceAccountToken"));
       }
     }
     overlaps(volume, "Projected", files, found);
   }
 
-  private static List<VolumeFile> files(FieldValue source, String description) {
-    return source.at("items").items().stream().map(item -> VolumeFile.of(item, description)).toList();
+  private static List<VolumeFile> keys(List<KeyToPath> items, String description) {
+    return items.stream().map(item -> VolumeFile.of(item.path(), description)).toList();
   }
 
-  private static String describe(String type, FieldValue source) {
-    var name = source.at(source.at("secretName").present() ? "secretName" : "name").text();
-    return switch (type) {
-      case "configMap" -> "ConfigMap " + GoQuote.quote(name);
-      case "secret" -> "Secret " + GoQuote.quote(name);
-      default -> "DownwardAPI";
-    };
+  private static List<VolumeFile> fields(List<DownwardAPIVolumeFile> items, String description) {
+    return items.stream().map(item -> VolumeFile.of(item.path(), description)).toList();
   }
 
-  private static void overlaps(FieldValue volume, String description, List<VolumeFile> files, Findings found) {
+  private static String describe(String kind, String name) {
+    return kind + " " + GoQuote.quote(name);
+  }
+
+  private static void overlaps(Volume volume, String description, List<VolumeFile> files, Findings found) {
     for (int i = 1; i < Math.min(files.size(), Findings.COMPARED_MAX); i++) {
       var file = files.get(i);
       files.subList(0, i).stream().filter(file::overlaps).takeWhile(_ -> !found.isFull()).forEach(other ->
@@ -119,7 +140,7 @@ public final class VolumeWarnings {
     }
   }
 
-  private static String prefix(FieldValue volume, String description) {
-    return "volume \"" + volume.at("name").text() + "\" (" + description + ")";
+  private static String prefix(Volume volume, String description) {
+    return "volume \"" + volume.name() + "\" (" + description + ")";
   }
 }

@@ -1,27 +1,27 @@
 package dev.keelson.orchestrator.warning;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
-import java.util.stream.Stream;
+import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetSpecField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobSpecField;
 
 /** Warnings about workloads, apart from their pod templates. */
 public final class WorkloadWarnings {
   private WorkloadWarnings() {}
 
-  public static void ofStatefulSet(FieldValue spec, boolean isNew, Findings found) {
-    for (var claim : spec.at("volumeClaimTemplates").items()) {
+  public static void ofStatefulSet(StatefulSetSpecField spec, boolean isNew, Findings found) {
+    for (var claim : spec.volumeClaimTemplates()) {
       // Kubernetes spells the path differently for an update.
-      var resources = claim.at("spec").shownAs(isNew ? claim : claim.at("Spec")).at("resources");
-      Stream.of("requests", "limits").forEach(list -> found.fractionalBytes(resources.at(list).key("storage")));
+      var resources = claim.spec().shownAs(isNew ? claim : claim.misspelled("Spec")).resources();
+      VolumeWarnings.ofClaim(resources, found);
     }
-    var history = spec.at("revisionHistoryLimit");
+    var history = spec.revisionHistoryLimit();
     if (history.number() < 0) {
       found.add(history, "a negative value retains all historical revisions; a value >= 0 is recommended");
     }
   }
 
-  public static void ofJob(FieldValue spec, Findings found) {
-    if (spec.at("completionMode").is("Indexed") && spec.at("completions").number() > 100_000
-        && spec.at("parallelism").number() > 10_000) {
+  public static void ofJob(JobSpecField spec, Findings found) {
+    if (spec.completionMode().is("Indexed") && spec.completions().number() > 100_000
+        && spec.parallelism().number() > 10_000) {
       found.add(spec, "In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than"
           + " 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail");
     }

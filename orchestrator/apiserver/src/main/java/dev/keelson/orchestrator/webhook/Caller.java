@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import java.time.Duration;
 
 /** Sends a review to a webhook server and returns its response. */
@@ -9,10 +10,10 @@ public interface Caller {
   /**
    * Blocks until the response arrives.
    *
-   * @param client the address and CA of the server (WebhookClientConfig)
+   * @param client the address and CA of the server
    * @throws CallFailed if there is no valid response
    */
-  JsonNode call(JsonNode client, JsonNode question, Duration limit) throws CallFailed;
+  JsonNode call(WebhookClientConfig client, JsonNode question, Duration limit) throws CallFailed;
 
   /** There is no answer. */
   final class CallFailed extends Exception {

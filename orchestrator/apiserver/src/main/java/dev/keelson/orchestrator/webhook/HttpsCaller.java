@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.GoDialer;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
@@ -58,15 +59,15 @@ public final class HttpsCaller implements Caller {
   }
 
   @Override
-  public JsonNode call(JsonNode client, JsonNode review, Duration limit) throws CallFailed {
-    var service = client.path("service");
+  public JsonNode call(WebhookClientConfig client, JsonNode review, Duration limit) throws CallFailed {
+    var service = client.service();
     var query = "?timeout=" + limit.toSeconds() + "s";
-    var shown = (service.isObject() ? ServiceAddress.shown(service) : client.path("url").asText()) + query;
+    var shown = (service.isPresent() ? ServiceAddress.shown(service) : client.url().orElse("")) + query;
     var failed = "failed to call webhook: Post \"" + shown + "\": ";
     try {
       return Deadline.within(limit, () -> {
-        var urls = service.isObject()
-            ? ServiceAddress.all(service, lookup, random) : List.of(client.path("url").asText());
+        var urls = service.isPresent()
+            ? ServiceAddress.all(service, lookup, random) : List.of(client.url().orElse(""));
         return postToAny(urls.stream().map(url -> url + query).iterator(), client, review, limit);
       });
     } catch (TimeoutException | SocketTimeoutException late) {
@@ -80,7 +81,7 @@ public final class HttpsCaller implements Caller {
     }
   }
 
-  private JsonNode postToAny(Iterator<String> urls, JsonNode client, JsonNode review, Duration limit)
+  private JsonNode postToAny(Iterator<String> urls, WebhookClientConfig client, JsonNode review, Duration limit)
       throws IOException, GeneralSecurityException, CallFailed {
     while (true) {
       try {
@@ -96,7 +97,7 @@ public final class HttpsCaller implements Caller {
     }
   }
 
-  private JsonNode post(URI uri, JsonNode client, JsonNode review, Duration limit)
+  private JsonNode post(URI uri, WebhookClientConfig client, JsonNode review, Duration limit)
       throws IOException, GeneralSecurityException, CallFailed {
     // Unlike URI, URL also finds a host that contains an underscore.
     var url = uri.toURL();
@@ -104,12 +105,12 @@ public final class HttpsCaller implements Caller {
     int port = url.getPort() < 0 ? HTTPS_PORT : url.getPort();
     var request = new ClientRequest("POST", (url.getPath().isEmpty() ? "/" : "") + url.getFile(),
         port == HTTPS_PORT ? url.getHost() : Sockets.authority(host, port), HEADERS, JSON.writeValueAsBytes(review));
-    var tls = context(client.path("caBundle").asText(""));
-    var service = client.path("service");
+    var tls = context(client.caBundleText());
+    var service = client.service();
     try (var plain = connect(host, port, limit)) {
-      var socket = Sockets.secure(tls, plain, host, !service.isObject(), limit);
+      var socket = Sockets.secure(tls, plain, host, !service.isPresent(), limit);
       try (var connection = new ClientConnection(socket)) {
-        if (service.isObject()) {
+        if (service.isPresent()) {
           verifyName(socket, ServiceAddress.host(service), host);
         }
         return exchange(connection, request);

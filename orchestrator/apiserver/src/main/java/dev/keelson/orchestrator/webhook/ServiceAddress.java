@@ -1,7 +1,13 @@
 package dev.keelson.orchestrator.webhook;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ServiceReference;
+import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
+import dev.keelson.orchestrator.types.core.v1.EndpointPort;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,35 +21,35 @@ public final class ServiceAddress {
   private ServiceAddress() {}
 
   /** By which the service's servers know themselves. */
-  public static String host(JsonNode service) {
-    return service.path("name").asText() + "." + service.path("namespace").asText() + ".svc";
+  public static String host(ServiceReference service) {
+    return service.name() + "." + service.namespace() + ".svc";
   }
 
   /** As errors name it. */
-  public static String shown(JsonNode service) {
-    return "https://" + host(service) + ":" + service.path("port").asInt(HTTPS) + path(service);
+  public static String shown(ServiceReference service) {
+    return "https://" + host(service) + ":" + service.port().orElse(HTTPS) + path(service);
   }
 
-  private static String path(JsonNode service) {
-    return service.path("path").asText("/");
+  private static String path(ServiceReference service) {
+    return service.path().orElse("/");
   }
 
   /** The URLs of the ready endpoints, at least one; in random order, so that all share the load. */
-  public static List<String> all(JsonNode service, Lookup lookup, RandomGenerator random) throws CallFailed {
-    var name = service.path("name").asText();
-    var namespace = service.path("namespace").asText();
-    var there = lookup.sure("", "services", namespace, name)
+  public static List<String> all(ServiceReference service, Lookup lookup, RandomGenerator random) throws CallFailed {
+    var name = service.name();
+    var namespace = service.namespace();
+    var there = lookup.sure(Service.TYPE, namespace, name)
         .orElseThrow(() -> new CallFailed("failed to call webhook: service \"" + name + "\" not found"));
-    if (there.path("spec").path("type").asText().equals("ExternalName")) {
-      return List.of("https://" + there.path("spec").path("externalName").asText() + ":"
-          + service.path("port").asInt(HTTPS) + path(service));
+    if (there.spec().type() == ServiceType.EXTERNAL_NAME) {
+      return List.of("https://" + there.spec().externalName() + ":"
+          + service.port().orElse(HTTPS) + path(service));
     }
-    var port = port(service, there.path("spec").path("ports"));
-    var endpoints = lookup.sure("", "endpoints", namespace, name);
+    var port = port(service, there.spec().ports());
+    var endpoints = lookup.sure(Endpoints.TYPE, namespace, name);
     var urls = new ArrayList<String>();
-    for (var subset : endpoints.<JsonNode>map(each -> each).orElse(there.missingNode()).path("subsets")) {
-      subset.path("ports").valueStream().filter(each -> each.path("name").asText("").equals(port))
-          .forEach(each -> subset.path("addresses").forEach(address -> urls.add(url(service, address, each))));
+    for (var subset : endpoints.orElse(Endpoints.ABSENT).subsets()) {
+      subset.ports().stream().filter(each -> each.name().equals(port))
+          .forEach(each -> subset.addresses().forEach(address -> urls.add(url(service, address, each))));
     }
     if (urls.isEmpty()) {
       throw new CallFailed("failed to call webhook: Post \"" + shown(service)
@@ -53,20 +59,20 @@ public final class ServiceAddress {
     return urls;
   }
 
-  private static String url(JsonNode service, JsonNode address, JsonNode port) {
-    var ip = address.path("ip").asText();
-    return "https://" + (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port.path("port").asInt() + path(service);
+  private static String url(ServiceReference service, EndpointAddress address, EndpointPort port) {
+    var ip = address.ip();
+    return "https://" + (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port.port() + path(service);
   }
 
   /** Endpoints have the service's names of ports. */
-  private static String port(JsonNode service, JsonNode ports) throws CallFailed {
-    int wanted = service.path("port").asInt(HTTPS);
+  private static String port(ServiceReference service, List<ServicePort> ports) throws CallFailed {
+    int wanted = service.port().orElse(HTTPS);
     for (var port : ports) {
-      if (port.path("port").asInt() == wanted) {
-        return port.path("name").asText("");
+      if (port.port() == wanted) {
+        return port.name();
       }
     }
     throw new CallFailed("failed to call webhook: no service port " + wanted + " found for service \""
-        + service.path("name").asText() + "\"");
+        + service.name() + "\"");
   }
 }

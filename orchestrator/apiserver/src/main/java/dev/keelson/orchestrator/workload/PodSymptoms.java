@@ -1,6 +1,10 @@
 package dev.keelson.orchestrator.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.ContainerStateTerminated;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -19,92 +23,92 @@ final class PodSymptoms {
 
   private PodSymptoms() {}
 
-  static Optional<Symptom> of(JsonNode pod) {
-    var status = pod.path("status");
-    var created = pod.at("/metadata/creationTimestamp");
-    if (pod.at("/metadata/deletionTimestamp").isTextual()) {
+  static Optional<Symptom> of(Pod pod) {
+    var status = pod.status();
+    var created = pod.metadata().creationTimestampText();
+    if (pod.isDeleting()) {
       return Optional.of(Symptom.failing("Terminating", "Its node or a finalizer has not finished the deletion.")
-          .after(pod.at("/metadata/deletionTimestamp"), PATIENCE));
+          .after(pod.metadata().deletionTimestampText(), PATIENCE));
     }
-    return switch (status.path("phase").asText()) {
-      case "Succeeded" -> Optional.empty();
+    return switch (status.phase()) {
+      case SUCCEEDED -> Optional.empty();
       // A controller replaces its failed pods, or fails itself.
-      case "Failed" -> pod.at("/metadata/ownerReferences").isEmpty() ? Optional.of(failed(pod)) : Optional.empty();
-      case "Running" -> ofContainers(status)
-          .or(() -> Symptom.condition(pod, "Ready", "False").map(PodSymptoms::notReady))
+      case FAILED -> pod.metadata().ownerReferences().isEmpty() ? Optional.of(failed(pod)) : Optional.empty();
+      case RUNNING -> ofContainers(status)
+          .or(() -> status.condition("Ready").filter(PodCondition::isFalse).map(PodSymptoms::notReady))
           .or(() -> containers(status).flatMap(each -> justRestarted(each).stream()).findFirst());
-      default -> Symptom.condition(pod, "PodScheduled", "False").map(PodSymptoms::unscheduled)
+      default -> status.condition("PodScheduled").filter(PodCondition::isFalse).map(PodSymptoms::unscheduled)
           .or(() -> ofContainers(status))
-          .or(() -> Optional.of(Symptom.failing("Pending", pod.at("/spec/nodeName").asText().isEmpty()
+          .or(() -> Optional.of(Symptom.failing("Pending", pod.spec().nodeName().isEmpty()
               ? "No scheduler has assigned it to a node." : "Its containers have not started.")
               .after(created, PATIENCE)));
     };
   }
 
-  private static Symptom notReady(JsonNode condition) {
-    return Symptom.failing("NotReady", condition.path("message").asText())
-        .after(condition.path("lastTransitionTime"), PATIENCE);
+  private static Symptom notReady(PodCondition condition) {
+    return Symptom.failing("NotReady", condition.message())
+        .after(condition.lastTransitionTimeText(), PATIENCE);
   }
 
-  private static Symptom unscheduled(JsonNode condition) {
-    var reason = condition.path("reason").asText("Unschedulable");
+  private static Symptom unscheduled(PodCondition condition) {
+    var reason = condition.hasReason() ? condition.reason() : "Unschedulable";
     // The part about preemption repeats the count of nodes, and hides the cause.
-    var message = condition.path("message").asText().replaceFirst("(?s) preemption: .*", "");
+    var message = condition.message().replaceFirst("(?s) preemption: .*", "");
     return reason.equals("SchedulingGated") ? Symptom.progressing(reason, message) : Symptom.failing(reason, message);
   }
 
-  private static Symptom failed(JsonNode pod) {
-    var status = pod.path("status");
-    return containers(status).filter(each -> each.at("/state/terminated/exitCode").asInt() != 0).findFirst()
-        .filter(_ -> !status.has("reason"))
-        .map(each -> Symptom.failing("Failed", exit(each, each.at("/state/terminated")))
-            .until(each.at("/state/terminated/finishedAt"), Symptom.FAILURE_SHOWN))
-        .orElseGet(() -> Symptom.failing(status, "Failed").until(
-            status.has("conditions") ? lastTransition(status) : pod.at("/metadata/creationTimestamp"),
+  private static Symptom failed(Pod pod) {
+    var status = pod.status();
+    return containers(status).filter(each -> each.state().terminated().exitCode() != 0).findFirst()
+        .filter(_ -> !status.hasReason())
+        .map(each -> Symptom.failing("Failed", exit(each, each.state().terminated()))
+            .until(each.state().terminated().finishedAtText(), Symptom.FAILURE_SHOWN))
+        .orElseGet(() -> Symptom.failed(status.reason(), status.message()).until(
+            status.hasConditions() ? lastTransition(status) : pod.metadata().creationTimestampText(),
             Symptom.FAILURE_SHOWN));
   }
 
-  private static JsonNode lastTransition(JsonNode status) {
-    return status.path("conditions").valueStream().map(each -> each.path("lastTransitionTime"))
-        .max(Comparator.comparing(JsonNode::asText)).orElse(status.path("startTime"));
+  private static String lastTransition(PodStatus status) {
+    return status.conditions().stream().map(PodCondition::lastTransitionTimeText)
+        .max(Comparator.naturalOrder()).orElse(status.startTimeText());
   }
 
-  private static Stream<JsonNode> containers(JsonNode status) {
-    return Stream.of("initContainerStatuses", "containerStatuses").flatMap(field -> status.path(field).valueStream());
+  private static Stream<ContainerStatus> containers(PodStatus status) {
+    return Stream.concat(status.initContainerStatuses().stream(), status.containerStatuses().stream());
   }
 
-  private static Optional<Symptom> ofContainers(JsonNode status) {
+  private static Optional<Symptom> ofContainers(PodStatus status) {
     return containers(status).flatMap(each -> ofContainer(each).stream()).findFirst();
   }
 
-  private static Optional<Symptom> ofContainer(JsonNode container) {
-    var state = container.path("state");
-    var last = container.at("/lastState/terminated");
-    var waiting = state.at("/waiting/reason").asText();
-    if (waiting.equals(CRASH_LOOP) && last.isObject()) {
+  private static Optional<Symptom> ofContainer(ContainerStatus container) {
+    var state = container.state();
+    var last = container.lastState().terminated();
+    var waiting = state.waiting().reason();
+    if (waiting.equals(CRASH_LOOP) && last.isPresent()) {
       return Optional.of(Symptom.failing(CRASH_LOOP, exit(container, last)));
     }
     if (!STARTING.contains(waiting)) {
-      return Optional.of(Symptom.failing(state.path("waiting"), waiting));
+      return Optional.of(Symptom.failing(waiting, state.waiting().message()));
     }
-    return keepsCrashing(container, state.path("terminated"));
+    return keepsCrashing(container, state.terminated());
   }
 
-  private static Optional<Symptom> justRestarted(JsonNode container) {
-    return keepsCrashing(container, container.at("/lastState/terminated"))
-        .map(symptom -> symptom.until(container.at("/state/running/startedAt"), STABLE_AFTER));
+  private static Optional<Symptom> justRestarted(ContainerStatus container) {
+    return keepsCrashing(container, container.lastState().terminated())
+        .map(symptom -> symptom.until(container.state().running().startedAtText(), STABLE_AFTER));
   }
 
-  private static Optional<Symptom> keepsCrashing(JsonNode container, JsonNode terminated) {
-    return container.path("restartCount").asInt() >= CRASH_LOOP_RESTARTS && terminated.path("exitCode").asInt() != 0
+  private static Optional<Symptom> keepsCrashing(ContainerStatus container, ContainerStateTerminated terminated) {
+    return container.restartCount() >= CRASH_LOOP_RESTARTS && terminated.exitCode() != 0
         ? Optional.of(Symptom.failing(CRASH_LOOP, exit(container, terminated))) : Optional.empty();
   }
 
-  private static String exit(JsonNode container, JsonNode terminated) {
-    int restarts = container.path("restartCount").asInt();
-    return "Container " + container.path("name").asText()
-        + (terminated.path("reason").asText().equals("OOMKilled")
-            ? " ran out of memory" : " exited with code " + terminated.path("exitCode").asInt())
+  private static String exit(ContainerStatus container, ContainerStateTerminated terminated) {
+    int restarts = container.restartCount();
+    return "Container " + container.name()
+        + (terminated.reason().equals("OOMKilled")
+            ? " ran out of memory" : " exited with code " + terminated.exitCode())
         + (restarts == 0 ? "." : "; it has restarted " + (restarts == 1 ? "once." : restarts + " times."));
   }
 }

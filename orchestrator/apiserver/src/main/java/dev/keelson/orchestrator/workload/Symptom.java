@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Optional;
 
 /**
  * Why one version of an object is not ready. It holds times instead of a verdict, so it stays true as time passes.
@@ -24,29 +22,23 @@ record Symptom(String reason, String message, Instant failsAt, Instant expiresAt
     return new Symptom(reason, message, Instant.MAX, Instant.MAX);
   }
 
-  /** With the reason and the message of a condition or a status. */
-  static Symptom failing(JsonNode cause, String defaultReason) {
-    return failing(cause.path("reason").asText(defaultReason), cause.path("message").asText());
-  }
-
-  Symptom after(JsonNode time, Duration patience) {
+  Symptom after(String time, Duration patience) {
     return new Symptom(reason, message, instant(time).plus(patience), expiresAt);
   }
 
-  Symptom until(JsonNode time, Duration shown) {
+  Symptom until(String time, Duration shown) {
     return new Symptom(reason, message, failsAt, instant(time).plus(shown));
   }
 
-  /** The object's condition of this type, if it has this status. */
-  static Optional<JsonNode> condition(JsonNode object, String type, String status) {
-    return object.at("/status/conditions").valueStream()
-        .filter(each -> each.path("type").asText().equals(type) && each.path("status").asText().equals(status))
-        .findFirst();
+  /** With the reason and the message of a condition or a status. */
+  static Symptom failed(String reason, String message) {
+    return failing(reason.isEmpty() ? "Failed" : reason, message);
   }
 
-  private static Instant instant(JsonNode time) {
+  /** Unlike the getters of views, this does not throw: one unreadable time must not fail the whole page. */
+  private static Instant instant(String time) {
     try {
-      return Instant.parse(time.asText());
+      return Instant.parse(time);
     } catch (DateTimeParseException absent) {
       return Instant.EPOCH;
     }

@@ -1,6 +1,14 @@
 package dev.keelson.orchestrator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStatus;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.view.AnyCondition;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,37 +35,47 @@ enum Workload {
   /** Empty for an object that is ready or has succeeded. */
   Optional<Symptom> diagnose(JsonNode object) {
     return switch (this) {
-      case DEPLOYMENT -> Symptom.condition(object, "ReplicaFailure", "True")
-          .or(() -> Symptom.condition(object, "Progressing", "False")).map(cause -> Symptom.failing(cause, "Failed"))
-          .or(() -> replicas(object, "/spec/replicas", "/status/replicas", "/status/readyReplicas"))
-          .or(() -> rollout(object));
-      case STATEFUL_SET -> replicas(object, "/spec/replicas", "/status/replicas", "/status/readyReplicas");
-      case DAEMON_SET ->
-          replicas(object, "/status/desiredNumberScheduled", "/status/currentNumberScheduled", "/status/numberReady");
-      case JOB -> Symptom.condition(object, "Failed", "True").map(cause ->
-          Symptom.failing(cause, "Failed").until(cause.path("lastTransitionTime"), Symptom.FAILURE_SHOWN));
-      case POD -> PodSymptoms.of(object);
+      case DEPLOYMENT -> of(Deployment.of(object));
+      case STATEFUL_SET -> {
+        var set = StatefulSet.of(object);
+        yield replicas(set, set.spec().replicas().orElse(0), set.status().replicas(), set.status().readyReplicas());
+      }
+      case DAEMON_SET -> {
+        var set = DaemonSet.of(object);
+        var status = set.status();
+        yield replicas(set, status.desiredNumberScheduled(), status.currentNumberScheduled(), status.numberReady());
+      }
+      case JOB -> Job.of(object).status().condition("Failed").filter(AnyCondition::isTrue).map(cause ->
+          Symptom.failed(cause.reason(), cause.message()).until(cause.lastTransitionTimeText(), Symptom.FAILURE_SHOWN));
+      case POD -> PodSymptoms.of(Pod.of(object));
     };
   }
 
+  private static Optional<Symptom> of(Deployment deployment) {
+    var status = deployment.status();
+    int desired = deployment.spec().replicas().orElse(0);
+    return status.condition("ReplicaFailure").filter(AnyCondition::isTrue)
+        .or(() -> status.condition("Progressing").filter(AnyCondition::isFalse))
+        .map(cause -> Symptom.failed(cause.reason(), cause.message()))
+        .or(() -> replicas(deployment, desired, status.replicas(), status.readyReplicas()))
+        .or(() -> rollout(status, desired));
+  }
+
   /** The old pods may all be ready while the new ones never start. */
-  private static Optional<Symptom> rollout(JsonNode deployment) {
-    int desired = deployment.at("/spec/replicas").asInt();
-    int updated = deployment.at("/status/updatedReplicas").asInt();
-    return updated < deployment.at("/status/replicas").asInt()
+  private static Optional<Symptom> rollout(DeploymentStatus status, int desired) {
+    int updated = status.updatedReplicas();
+    return updated < status.replicas()
         ? Optional.of(Symptom.progressing("RollingOut", "Rolling out: " + updated + " of " + desired + " updated."))
         : Optional.empty();
   }
 
-  private static Optional<Symptom> replicas(JsonNode object, String desiredAt, String createdAt, String readyAt) {
-    int desired = object.at(desiredAt).asInt();
-    int ready = object.at(readyAt).asInt();
+  private static Optional<Symptom> replicas(ApiObject object, int desired, int created, int ready) {
     if (ready >= desired) {
       return Optional.empty();
     }
-    return Optional.of(object.at(createdAt).asInt() == 0
+    return Optional.of(created == 0
         ? Symptom.failing("NoPods", "It has no pods; see its events.")
-            .after(object.at("/metadata/creationTimestamp"), FIRST_POD_WITHIN)
+            .after(object.metadata().creationTimestampText(), FIRST_POD_WITHIN)
         : Symptom.progressing("NotReady", ready + " of " + desired + (desired == 1 ? " pod is" : " pods are")
             + " ready."));
   }

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Access;
@@ -8,6 +7,9 @@ import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,18 +95,18 @@ public final class WorkloadsPage {
     var finding = known.get(entry);
     if (finding == null) { // Not computeIfAbsent, which would parse under the lock.
       var object = entry.tree();
-      var metadata = object.path("metadata");
+      var metadata = ApiObject.of(object).metadata();
       finding = workload.diagnose(object).map(symptom ->
-          new Finding(metadata.path("namespace").asText(), entry.name(), owner(workload, metadata), symptom));
+          new Finding(metadata.namespace(), entry.name(), owner(workload, metadata), symptom));
       known.put(entry, finding);
     }
     return finding;
   }
 
-  private static String owner(Workload workload, JsonNode metadata) {
-    return metadata.path("ownerReferences").valueStream()
-        .filter(owner -> workload == Workload.POD && owner.path("controller").asBoolean())
-        .findFirst().orElse(metadata).path("uid").asText();
+  private static String owner(Workload workload, ObjectMeta metadata) {
+    return metadata.ownerReferences().stream()
+        .filter(owner -> workload == Workload.POD && owner.controller().orElse(false))
+        .findFirst().map(OwnerReference::uid).orElse(metadata.uid());
   }
 
   private static String shortened(String text) {

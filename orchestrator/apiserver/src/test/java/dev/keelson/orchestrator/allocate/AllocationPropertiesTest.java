@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class AllocationPropertiesTest {
     ledger.fails(() -> false);
     var repair = servers.getFirst().repair();
     for (int round = 0; round < Limits.LEAK_SIGHTINGS; round++) {
-      repair.run(() -> List.copyOf(stored.values()));
+      repair.run(() -> Service.TYPE.views(List.copyOf(stored.values())));
     }
     assertNothingIsLeftOver();
   }
@@ -61,7 +62,7 @@ class AllocationPropertiesTest {
       threads.add(Thread.ofVirtual().start(() -> {
         for (int n = 0; n < 6; n++) {
           var service = service("s" + number + "-" + n);
-          server.create(service, false).keep();
+          server.create(Service.of(service), false).keep();
           synchronized (results) {
             results.add(service);
           }
@@ -81,11 +82,11 @@ class AllocationPropertiesTest {
     try {
       if (!stored.isEmpty() && random.nextInt(3) == 0) {
         var name = List.copyOf(stored.keySet()).get(random.nextInt(stored.size()));
-        Optional.ofNullable(stored.remove(name)).ifPresent(server::release);
+        Optional.ofNullable(stored.remove(name)).map(Service::of).ifPresent(server::release);
         return;
       }
       var service = service("s" + step);
-      var allocation = server.create(service, false);
+      var allocation = server.create(Service.of(service), false);
       if (random.nextInt(4) == 0) {
         allocation.giveBack();
       } else {
@@ -100,7 +101,8 @@ class AllocationPropertiesTest {
   private void assertNothingIsShared() {
     var addresses = stored.values().stream().map(service -> service.path("spec").path("clusterIP").asText()).toList();
     assertEquals(addresses.size(), addresses.stream().distinct().count(), () -> "addresses " + addresses);
-    var ports = stored.values().stream().flatMap(service -> ServiceSpec.of(service).nodePorts().stream()).toList();
+    var ports = stored.values().stream()
+        .flatMap(service -> Services.nodePorts(Service.of(service).spec()).stream()).toList();
     assertEquals(ports.size(), ports.stream().distinct().count(), () -> "ports " + ports);
     addresses.forEach(address -> assertTrue(ledger.read("ipaddresses/" + address).isPresent(), address));
   }

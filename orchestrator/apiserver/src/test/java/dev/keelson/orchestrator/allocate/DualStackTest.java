@@ -7,7 +7,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,15 +37,15 @@ class DualStackTest {
 
   private ObjectNode create(String spec) {
     var service = service(spec);
-    CarryOver.normalize(service);
-    allocator.create(service, false).keep();
+    CarryOver.normalize(Service.of(service));
+    allocator.create(Service.of(service), false).keep();
     return service;
   }
 
   private ObjectNode update(ObjectNode stored, String spec) {
     var service = service(spec);
-    CarryOver.complete(service, stored);
-    allocator.update(service, stored, false).keep();
+    CarryOver.complete(Service.of(service), Service.of(stored));
+    allocator.update(Service.of(service), Service.of(stored), false).keep();
     return service;
   }
 
@@ -69,7 +71,7 @@ class DualStackTest {
         List.of("{'ipFamilyPolicy':'PreferDualStack','clusterIP':'fd00:96::9'}", "PreferDualStack IPv6,IPv4 64"))) {
       var service = create(each.getFirst());
       assertEquals(each.getLast(), seen(service));
-      allocator.release(service);
+      allocator.release(Service.of(service));
       assertEquals(List.of(), ledger.list("ipaddresses/"));
     }
   }
@@ -106,12 +108,12 @@ class DualStackTest {
     var both = create("{'ipFamilyPolicy':'PreferDualStack'}");
     var repair = allocator.repair();
     for (int round = 0; round < Limits.LEAK_SIGHTINGS; round++) {
-      assertEquals(new Repair.Repaired(0, 0, 0), repair.run(() -> List.of(both)));
+      assertEquals(new Repair.Repaired(0, 0, 0), repair.run(() -> Service.TYPE.views(List.of(both))));
     }
     both.path("spec").path("clusterIPs").forEach(address ->
-        ledger.delete("ipaddresses/" + address.asText(), ClusterAddresses.version(
+        ledger.delete("ipaddresses/" + address.asText(), Metadata.resourceVersion(
             ledger.read("ipaddresses/" + address.asText()).orElseThrow())));
-    assertEquals(new Repair.Repaired(2, 0, 0), repair.run(() -> List.of(both)));
+    assertEquals(new Repair.Repaired(2, 0, 0), repair.run(() -> Service.TYPE.views(List.of(both))));
     assertEquals("PreferDualStack IPv4,IPv6 46", seen(both));
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.allocate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.Metadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,7 +52,7 @@ final class FakeLedger implements Ledger {
   @Override
   public synchronized boolean replace(String key, ObjectNode object) {
     return write(() -> {
-      if (!isAt(key, ClusterAddresses.version(object))) {
+      if (!isAt(key, Metadata.resourceVersion(object))) {
         return false;
       }
       put(key, object);
@@ -66,7 +67,7 @@ final class FakeLedger implements Ledger {
 
   private boolean isAt(String key, String version) {
     var stored = objects.get(key);
-    return stored != null && ClusterAddresses.version(stored).equals(version);
+    return stored != null && Metadata.resourceVersion(stored).equals(version);
   }
 
   private void put(String key, ObjectNode object) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -48,15 +49,15 @@ class ServiceAllocatorTest {
 
   private ObjectNode create(String name, String spec) {
     var service = service(name, spec);
-    CarryOver.normalize(service);
-    allocator.create(service, false).keep();
+    CarryOver.normalize(Service.of(service));
+    allocator.create(Service.of(service), false).keep();
     return service;
   }
 
   private ObjectNode update(ObjectNode stored, String spec) {
     var service = service(stored.path("metadata").path("name").asText(), spec);
-    CarryOver.complete(service, stored);
-    allocator.update(service, stored, false).keep();
+    CarryOver.complete(Service.of(service), Service.of(stored));
+    allocator.update(Service.of(service), Service.of(stored), false).keep();
     return service;
   }
 
@@ -178,7 +179,7 @@ class ServiceAllocatorTest {
   void a_change_of_type_drops_no_node_port_if_it_adds_one() {
     var stored = create("web", "{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}");
     var service = service("web", "{'ports':[{'port':80,'nodePort':30080},{'port':81,'nodePort':30081}]}");
-    CarryOver.complete(service, stored);
+    CarryOver.complete(Service.of(service), Service.of(stored));
     assertEquals(30080, service.at("/spec/ports/0/nodePort").asInt());
   }
 
@@ -238,8 +239,8 @@ class ServiceAllocatorTest {
   void an_update_that_fails_changes_nothing() {
     var stored = create("web", "{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}");
     var service = service("web", "{'type':'NodePort','ports':[{'port':80,'nodePort':30081}]}");
-    CarryOver.complete(service, stored);
-    allocator.update(service, stored, false).giveBack();
+    CarryOver.complete(Service.of(service), Service.of(stored));
+    allocator.update(Service.of(service), Service.of(stored), false).giveBack();
     assertTrue(refusal("{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}").contains("already allocated"));
     create("other", "{'type':'NodePort','ports':[{'port':80,'nodePort':30081}]}");
   }
@@ -247,7 +248,7 @@ class ServiceAllocatorTest {
   @Test
   void a_dry_run_takes_nothing() {
     var service = service("web", "{'type':'NodePort','ports':[{'port':80}]}");
-    allocator.create(service, true).keep();
+    allocator.create(Service.of(service), true).keep();
     assertEquals("10.96.0.0", service.path("spec").path("clusterIP").asText());
     assertTrue(service.path("spec").path("ports").get(0).path("nodePort").asInt() > 30000);
     assertEquals(0, ledger.size());
@@ -256,9 +257,9 @@ class ServiceAllocatorTest {
   @Test
   void a_deleted_service_frees_its_own_only() {
     var web = create("web", "{'type':'NodePort','clusterIP':'10.96.0.9','ports':[{'port':80,'nodePort':30080}]}");
-    allocator.release(web);
+    allocator.release(Service.of(web));
     create("next", "{'type':'NodePort','clusterIP':'10.96.0.9','ports':[{'port':80,'nodePort':30081}]}");
-    allocator.release(web);
+    allocator.release(Service.of(web));
     assertTrue(ledger.read("ipaddresses/10.96.0.9").isPresent(), "it is another's by now");
   }
 
@@ -268,16 +269,16 @@ class ServiceAllocatorTest {
     var addresses = new HashSet<String>();
     for (int i = 0; i < 14; i++) {
       var service = service("s" + i, "{'ports':[{'port':80}]}");
-      small.create(service, false).keep();
+      small.create(Service.of(service), false).keep();
       addresses.add(service.path("spec").path("clusterIP").asText());
     }
     assertEquals(14, addresses.size());
-    var full = assertThrows(Refusal.class, () -> small.create(service("s", "{'ports':[]}"), false));
+    var full = assertThrows(Refusal.class, () -> small.create(Service.of(service("s", "{'ports':[]}")), false));
     assertEquals("Internal error occurred: failed to allocate a serviceIP: range is full", full.text());
     assertEquals(Reason.INTERNAL_ERROR, full.reason());
-    small.release(service("s0", "{'clusterIP':'10.0.0.1'}"));
-    var ports = assertThrows(Refusal.class, () -> small.create(
-        service("p", "{'type':'NodePort','clusterIP':'None','ports':[{'port':1},{'port':2},{'port':3}]}"), false));
+    small.release(Service.of(service("s0", "{'clusterIP':'10.0.0.1'}")));
+    var ports = assertThrows(Refusal.class, () -> small.create(Service.of(
+        service("p", "{'type':'NodePort','clusterIP':'None','ports':[{'port':1},{'port':2},{'port':3}]}")), false));
     assertEquals("Internal error occurred: failed to allocate a nodePort: range is full", ports.text());
   }
 
@@ -294,7 +295,7 @@ class ServiceAllocatorTest {
   @Test
   void a_repair_makes_up_for_what_is_missing_at_once() {
     var service = service("web", "{'type':'NodePort','clusterIP':'10.96.0.9','ports':[{'port':80,'nodePort':30080}]}");
-    assertEquals(new Repair.Repaired(1, 0, 1), allocator.repair().run(() -> List.of(service)));
+    assertEquals(new Repair.Repaired(1, 0, 1), allocator.repair().run(() -> Service.TYPE.views(List.of(service))));
     assertTrue(refusal("{'clusterIP':'10.96.0.9'}").contains("already allocated"));
     assertTrue(refusal("{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}").contains("already allocated"));
   }
@@ -304,9 +305,9 @@ class ServiceAllocatorTest {
     var gone = create("gone", "{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}");
     var lives = create("lives", "{'type':'NodePort','ports':[{'port':80,'nodePort':30081}]}");
     var repair = allocator.repair();
-    assertEquals(new Repair.Repaired(0, 0, 0), repair.run(() -> List.of(lives)));
-    assertEquals(new Repair.Repaired(0, 1, 0), repair.run(() -> List.of(lives)));
-    assertEquals(new Repair.Repaired(0, 0, 1), repair.run(() -> List.of(lives)));
+    assertEquals(new Repair.Repaired(0, 0, 0), repair.run(() -> Service.TYPE.views(List.of(lives))));
+    assertEquals(new Repair.Repaired(0, 1, 0), repair.run(() -> Service.TYPE.views(List.of(lives))));
+    assertEquals(new Repair.Repaired(0, 0, 1), repair.run(() -> Service.TYPE.views(List.of(lives))));
     assertFalse(ledger.read("ipaddresses/" + gone.path("spec").path("clusterIP").asText()).isPresent());
     assertTrue(ledger.read("ipaddresses/" + lives.path("spec").path("clusterIP").asText()).isPresent());
     create("next", "{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}");
@@ -321,7 +322,7 @@ class ServiceAllocatorTest {
       var before = List.copyOf(created);
       repair.run(() -> {
         created.add(create(name, "{'type':'NodePort','ports':[{'port':80}]}"));
-        return before;
+        return Service.TYPE.views(before);
       });
     }
     created.forEach(service -> assertTrue(
@@ -334,10 +335,10 @@ class ServiceAllocatorTest {
     var other = allocator("10.96.0.0/12", "31000-31999");
     assertEquals("Internal error occurred: the provided range does not match the current range",
         assertThrows(Refusal.class, () -> other.create(
-            service("x", "{'type':'NodePort','ports':[{'port':80}]}"), false)).text());
-    other.repair().run(() -> List.of(service));
+            Service.of(service("x", "{'type':'NodePort','ports':[{'port':80}]}")), false)).text());
+    other.repair().run(() -> Service.TYPE.views(List.of(service)));
     assertTrue(assertThrows(Refusal.class, () -> other.create(
-        service("x", "{'type':'NodePort','ports':[{'port':80,'nodePort':31000}]}"), false)).text()
+        Service.of(service("x", "{'type':'NodePort','ports':[{'port':80,'nodePort':31000}]}")), false)).text()
         .contains("already allocated"));
   }
 
@@ -347,8 +348,8 @@ class ServiceAllocatorTest {
     var other = allocator("10.96.0.0/12", "31000-31999");
     other.repair().run(() -> {
       var rival = service("x", "{'type':'NodePort','ports':[{'port':80,'nodePort':31000}]}");
-      assertThrows(Refusal.class, () -> other.create(rival, false));
-      return List.of(service);
+      assertThrows(Refusal.class, () -> other.create(Service.of(rival), false));
+      return List.of(Service.of(service));
     });
   }
 }

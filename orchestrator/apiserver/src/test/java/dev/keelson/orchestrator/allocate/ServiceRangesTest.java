@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -22,7 +24,8 @@ class ServiceRangesTest {
   private final FakeLedger ledger = new FakeLedger();
   private final List<ObjectNode> cached = new ArrayList<>();
   private final List<ObjectNode> stored = new ArrayList<>();
-  private final ServiceAllocator allocator = allocator(ServiceRanges.of(FLAG).and(() -> cached, () -> stored));
+  private final ServiceAllocator allocator = allocator(ServiceRanges.of(FLAG)
+        .and(() -> ServiceCIDR.TYPE.views(cached), () -> ServiceCIDR.TYPE.views(stored)));
 
   private ServiceAllocator allocator(ServiceRanges ranges) {
     return new ServiceAllocator(ledger, ranges, "30000-30009", new SplittableRandom(1),
@@ -41,9 +44,9 @@ class ServiceRangesTest {
   /** The address that it gets, or the end of the refusal. */
   private static String create(ServiceAllocator server, String address) {
     var service = service(address);
-    CarryOver.normalize(service);
+    CarryOver.normalize(Service.of(service));
     try {
-      server.create(service, false).keep();
+      server.create(Service.of(service), false).keep();
       return service.at("/spec/clusterIP").asText();
     } catch (Refusal refusal) {
       return refusal.text().replaceFirst(".*: ", "");
@@ -87,7 +90,8 @@ class ServiceRangesTest {
   void a_range_may_be_larger_than_the_flag_allows() {
     add("{metadata: {name: kubernetes, deletionTimestamp: '2026-01-01T00:00:00Z'}}");
     add("{metadata: {name: huge}, spec: {cidrs: ['fd00:7::/64']}}");
-    var six = allocator(ServiceRanges.of("fd00:96::/112").and(() -> cached, () -> stored));
+    var six = allocator(ServiceRanges.of("fd00:96::/112")
+        .and(() -> ServiceCIDR.TYPE.views(cached), () -> ServiceCIDR.TYPE.views(stored)));
     assertTrue(create(six, "").startsWith("fd00:7::"));
     assertEquals("fd00:7::1:2:3:4", create(six, "fd00:7::1:2:3:4"));
   }
@@ -106,7 +110,7 @@ class ServiceRangesTest {
   @Test
   void a_repair_records_an_address_outside_of_all_ranges_and_nothing_for_a_headless_service() {
     assertEquals(new Repair.Repaired(1, 0, 0),
-        allocator.repair().run(() -> List.of(service("10.7.0.1"), service("None"))));
+        allocator.repair().run(() -> Service.TYPE.views(List.of(service("10.7.0.1"), service("None")))));
     add("{metadata: {name: later}, spec: {cidrs: [10.7.0.0/24]}}");
     assertEquals("provided IP is already allocated", create(allocator, "10.7.0.1"));
   }
@@ -115,19 +119,20 @@ class ServiceRangesTest {
   void the_port_for_health_checks_is_not_also_a_node_port() {
     var service = Yaml.object("{metadata: {name: s}, spec: {type: LoadBalancer, externalTrafficPolicy: Local,"
         + " healthCheckNodePort: 30001, ports: [{port: 1, nodePort: 30001}]}}");
-    var refusal = assertThrows(Refusal.class, () -> allocator.create(service, false));
+    var refusal = assertThrows(Refusal.class, () -> allocator.create(Service.of(service), false));
     assertTrue(refusal.text().endsWith("NodePort 30001: provided port is already allocated"), refusal.text());
   }
 
   @Test
   void a_preview_takes_nothing_and_only_a_dry_run_ignores_the_range_of_node_ports() {
     var text = "{metadata: {name: s}, spec: {type: NodePort, ports: [{port: 1, nodePort: 80}, {port: 2}]}}";
-    var refusal = assertThrows(Refusal.class, () -> allocator.preview(Yaml.object(text), Optional.empty(), false));
+    var refusal = assertThrows(Refusal.class,
+        () -> allocator.preview(Service.of(Yaml.object(text)), Optional.empty(), false));
     assertTrue(refusal.text().endsWith("The range of valid ports is 30000-30009"), refusal.text());
     var service = Yaml.object(text);
-    allocator.preview(service, Optional.empty(), true);
+    allocator.preview(Service.of(service), Optional.empty(), true);
     assertEquals(81, service.at("/spec/ports/1/nodePort").asInt());
-    allocator.preview(Yaml.object(text.replace("80", "30001")), Optional.empty(), false);
+    allocator.preview(Service.of(Yaml.object(text.replace("80", "30001"))), Optional.empty(), false);
     assertEquals(List.of(), ledger.list(""));
   }
 }

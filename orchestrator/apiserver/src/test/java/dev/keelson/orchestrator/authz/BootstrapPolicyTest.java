@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -64,32 +67,37 @@ class BootstrapPolicyTest {
     var names = new HashSet<String>();
     var roles = new HashSet<RoleRef>();
     for (var item : POLICY) {
-      var metadata = item.object().path("metadata");
+      var metadata = item.object().tree().path("metadata");
       assertTrue(names.add(item.kind() + metadata.path("namespace").asText() + "/" + metadata.path("name").asText()));
       roles.add(new RoleRef(item.kind(), metadata.path("namespace").asText(), metadata.path("name").asText()));
     }
     for (var item : POLICY) {
-      assertTrue(!item.kind().isBinding() || roles.contains(RoleRef.of(item.object())), () -> item.object().toString());
+      assertTrue(!item.kind().isBinding() || roles.contains(RoleRef.of(RoleBinding.of(item.object().tree()))),
+          () -> item.object().toString());
     }
   }
 
   @Test
   void admin_is_edit_and_view_and_more() {
     var roles = POLICY.stream()
-        .filter(item -> item.kind() == RbacKind.CLUSTER_ROLE).map(BootstrapPolicy.Item::object).toList();
+        .filter(item -> item.kind() == RbacKind.CLUSTER_ROLE).map(BootstrapPolicy.Item::object)
+        .map(ApiObject::tree).toList();
     var view = aggregated("view", roles);
     var edit = aggregated("edit", roles);
     var admin = aggregated("admin", roles);
-    assertTrue(Coverage.missing(Rule.all(edit), Rule.all(view)).isEmpty());
-    assertTrue(Coverage.missing(Rule.all(admin), Rule.all(edit)).isEmpty());
-    assertEquals(List.of(), Rule.all(view).stream().filter(rule -> rule.resources().contains("secrets")).toList());
+    assertTrue(Coverage.missing(Rule.all(ClusterRole.of(edit)), Rule.all(ClusterRole.of(view))).isEmpty());
+    assertTrue(Coverage.missing(Rule.all(ClusterRole.of(admin)), Rule.all(ClusterRole.of(edit))).isEmpty());
+    assertEquals(List.of(), Rule.all(ClusterRole.of(
+        view)).stream().filter(rule -> rule.resources().contains("secrets")).toList());
   }
 
   /** The rules settle after as many rounds as roles build on each other. */
   private static ObjectNode aggregated(String name, List<ObjectNode> roles) {
     var all = new ArrayList<>(roles.stream().map(ObjectNode::deepCopy).toList());
     for (int round = 0; round < 3; round++) {
-      all.stream().filter(Aggregation::isAggregated).forEach(role -> role.set("rules", Aggregation.rules(role, all)));
+      var views = ClusterRole.TYPE.views(all);
+      views.stream().filter(ClusterRole::hasAggregationRule)
+          .forEach(role -> role.setRules(Aggregation.rules(role, views)));
     }
     return all.stream().filter(role -> role.path("metadata").path("name").asText().equals(name)).findFirst()
         .orElseThrow();
@@ -98,7 +106,7 @@ class BootstrapPolicyTest {
   @Test
   void an_object_as_the_policy_has_it_is_kept() {
     POLICY.forEach(item -> assertEquals(
-        new Reconciliation.Step.Keep(), Reconciliation.step(item, item.object().deepCopy())));
+        new Reconciliation.Step.Keep(), Reconciliation.step(item, ApiObject.of(item.object().tree().deepCopy()))));
   }
 
   @Test
@@ -106,12 +114,14 @@ class BootstrapPolicyTest {
     var wanted = item("clusterrole a\n  get,list core: pods\n  get urls /x");
     var there = object("clusterrole a\n  get core: pods\n  delete core: nodes");
     there.withObject("/metadata/labels").put("mine", "yes").remove("kubernetes.io/bootstrapping");
-    var written = assertInstanceOf(Reconciliation.Step.Write.class, Reconciliation.step(wanted, there)).object();
+    var written = assertInstanceOf(Reconciliation.Step.Write.class,
+        Reconciliation.step(wanted, ApiObject.of(there))).object().tree();
     assertEquals(List.of(
         "{APIGroups:[\"\"], Resources:[\"pods\"], Verbs:[\"get\"]}",
         "{APIGroups:[\"\"], Resources:[\"nodes\"], Verbs:[\"delete\"]}",
         "{APIGroups:[\"\"], Resources:[\"pods\"], Verbs:[\"list\"]}",
-        "{NonResourceURLs:[\"/x\"], Verbs:[\"get\"]}"), Rule.all(written).stream().map(Rule::text).toList());
+        "{NonResourceURLs:[\"/x\"], Verbs:[\"get\"]}"), Rule.all(ClusterRole.of(
+            written)).stream().map(Rule::text).toList());
     assertEquals("{\"mine\":\"yes\",\"kubernetes.io/bootstrapping\":\"rbac-defaults\"}",
         written.path("metadata").path("labels").toString());
   }
@@ -120,10 +130,12 @@ class BootstrapPolicyTest {
   void a_binding_gets_its_subjects_back_or_is_made_anew_for_another_role() {
     var wanted = item("clusterrolebinding a r user:x user:y");
     var there = object("clusterrolebinding a r user:y user:z");
-    var written = assertInstanceOf(Reconciliation.Step.Write.class, Reconciliation.step(wanted, there)).object();
+    var written = assertInstanceOf(Reconciliation.Step.Write.class,
+        Reconciliation.step(wanted, ApiObject.of(there))).object().tree();
     assertEquals(3, written.path("subjects").size());
     var other = object("clusterrolebinding a other user:z");
-    var replaced = assertInstanceOf(Reconciliation.Step.Replace.class, Reconciliation.step(wanted, other)).object();
+    var replaced = assertInstanceOf(Reconciliation.Step.Replace.class,
+        Reconciliation.step(wanted, ApiObject.of(other))).object().tree();
     assertEquals("r", replaced.path("roleRef").path("name").asText());
     assertEquals(3, replaced.path("subjects").size());
   }
@@ -132,7 +144,8 @@ class BootstrapPolicyTest {
   void what_operators_protect_is_left_alone() {
     var there = object("clusterrole a");
     there.withObject("/metadata/annotations").put(RbacObjects.AUTOUPDATE, "false");
-    assertEquals(new Reconciliation.Step.Keep(), Reconciliation.step(item("clusterrole a\n  get core: pods"), there));
+    assertEquals(new Reconciliation.Step.Keep(),
+        Reconciliation.step(item("clusterrole a\n  get core: pods"), ApiObject.of(there)));
   }
 
   private static BootstrapPolicy.Item item(String text) {

@@ -16,7 +16,7 @@ public final class Policies {
   }
 
   static ObjectNode object(String text) {
-    return BootstrapPolicy.parse(text).getFirst().object();
+    return BootstrapPolicy.parse(text).getFirst().object().tree();
   }
 
   public static User user(String name, String... groups) {

@@ -6,6 +6,8 @@ import static dev.keelson.orchestrator.authz.Policies.user;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import dev.keelson.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,7 +87,7 @@ class RbacAuthorizerTest {
     if (binding.path("subjects").path(0) instanceof ObjectNode account) {
       account.remove("namespace");
     }
-    index.put(RbacKind.ROLE_BINDING, binding);
+    index.put(RbacKind.ROLE_BINDING, RoleBinding.of(binding));
     assertEquals(Decision.allow("RBAC: allowed by RoleBinding \"writers/shop\" of Role \"writer\" to ServiceAccount"
         + " \"builder/shop\""), new RbacAuthorizer(index).decide(
             attributes(user("system:serviceaccount:shop:builder"), "create configmaps shop/")));
@@ -118,7 +120,7 @@ class RbacAuthorizerTest {
     Map<String, BootstrapPolicy.Item> there = new LinkedHashMap<>();
     for (int step = 0; step < 60; step++) {
       var item = BootstrapPolicy.parse(randomItem(random)).getLast();
-      var key = item.kind() + item.object().path("metadata").toString();
+      var key = item.kind() + item.object().tree().path("metadata").toString();
       if (random.nextInt(4) == 0) {
         index.remove(item.kind(), item.object());
         there.remove(key);
@@ -149,15 +151,15 @@ class RbacAuthorizerTest {
   private static boolean oracle(Map<String, BootstrapPolicy.Item> there, Attributes wanted) {
     var rules = new ArrayList<Rule>();
     for (var binding : there.values()) {
-      var namespace = binding.object().path("metadata").path("namespace").asText();
+      var namespace = binding.object().tree().path("metadata").path("namespace").asText();
       if (binding.kind().isBinding() && (namespace.isEmpty() || namespace.equals(wanted.namespace()))
-          && isFor(binding.object(), wanted)) {
+          && isFor(binding.object().tree(), wanted)) {
         there.values().stream()
             .filter(role -> !role.kind().isBinding())
-            .filter(role -> RoleRef.of(binding.object()).equals(new RoleRef(role.kind(),
-                role.object().path("metadata").path("namespace").asText(),
-                role.object().path("metadata").path("name").asText())))
-            .forEach(role -> rules.addAll(Rule.all(role.object())));
+            .filter(role -> RoleRef.of(RoleBinding.of(binding.object().tree())).equals(new RoleRef(role.kind(),
+                role.object().tree().path("metadata").path("namespace").asText(),
+                role.object().tree().path("metadata").path("name").asText())))
+            .forEach(role -> rules.addAll(Rule.all(ClusterRole.of(role.object().tree()))));
       }
     }
     return rules.stream().anyMatch(rule -> rule.allows(wanted));

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -220,8 +221,8 @@ class BootstrapTest {
   void a_used_token_is_labelled_once_a_day(String before, String after) {
     var secret = tokenSecret(before);
     var tracking = new TokenTracking(shelf, on("2026-03-02"));
-    tracking.used(secret);
-    tracking.used(secret);
+    tracking.used(Secret.of(secret));
+    tracking.used(Secret.of(secret));
     assertEquals(after, shelf.find("", "secrets", "ci", "token").orElseThrow()
         .at("/metadata/labels/kubernetes.io~1legacy-token-last-used").asText());
     assertEquals(before.equals(after) ? 1 : 2, shelf.version);
@@ -235,8 +236,8 @@ class BootstrapTest {
       throw new IllegalStateException("denied by a webhook");
     }), on("2026-03-02"));
     var secret = tokenSecret("2026-03-01");
-    tracking.used(secret);
-    tracking.used(secret);
+    tracking.used(Secret.of(secret));
+    tracking.used(Secret.of(secret));
     assertEquals(1, writes.get());
   }
 

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceConversion;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
 import dev.keelson.orchestrator.webhook.Caller;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.util.ArrayList;
@@ -37,7 +39,8 @@ final class ConverterTest {
   }
 
   private static List<ObjectNode> convert(JsonNode conversion, Caller caller, ObjectNode... objects) {
-    var custom = new Custom(Yaml.node("{name: v1}"), conversion, "KList", false);
+    var custom = new Custom(CustomResourceDefinitionVersion.of(Yaml.node("{name: v1}")),
+        CustomResourceConversion.of(conversion), "KList", false);
     return new Converter(caller, () -> "id").convert(custom, List.of(objects), "g/v2");
   }
 

@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ final class CustomResourceTest {
   }
 
   private static Resource resource(String schema) {
-    var settled = Establishment.of(definition(schema), List.of(), "2026-01-01T00:00:00Z");
+    var settled = Establishment.of(CustomResourceDefinition.of(definition(schema)), List.of(), "2026-01-01T00:00:00Z");
     return Definition.resources(settled, SCHEMA).getFirst();
   }
 
@@ -228,14 +229,15 @@ final class CustomResourceTest {
   @Test
   void names_belong_to_who_came_first() {
     var now = "2026-01-01T00:00:00Z";
-    var first = Establishment.of(definition(SPEC), List.of(), now);
+    var first = Establishment.of(CustomResourceDefinition.of(definition(SPEC)), List.of(), now);
     assertTrue(Definition.isEstablished(first));
     var second = definition(SPEC);
     second.withObjectProperty("metadata").put("name", "items.example.com");
     second.withObjectProperty("spec").withObjectProperty("names").put("plural", "items").put("singular", "item");
-    var refused = Establishment.of(second, List.of(first), now);
-    assertEquals("ListKindConflict", refused.path("status").path("conditions").path(0).path("reason").asText());
-    assertEquals("False", refused.path("status").path("conditions").path(1).path("status").asText());
+    var refused = Establishment.of(CustomResourceDefinition.of(second), List.of(first), now);
+    assertEquals("ListKindConflict",
+        refused.json().path("status").path("conditions").path(0).path("reason").asText());
+    assertEquals("False", refused.json().path("status").path("conditions").path(1).path("status").asText());
     assertTrue(Definition.isEstablished(Establishment.of(refused, List.of(), now)), "once the names are free");
   }
 

@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
-import java.util.HashMap;
+import dev.keelson.orchestrator.types.apidiscovery.v2.APIGroupDiscovery;
+import dev.keelson.orchestrator.view.ListView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,19 +35,31 @@ final class MergingTest {
     assertEquals(List.of("v1alpha1", "v2", "v1"), group.path("versions").findValuesAsText("version"));
     assertEquals("v1alpha1", group.at("/preferredVersion/version").asText());
 
-    var aggregated = new Ranking(registry, others).sorted(Merging.add(LegacyDocuments.object(), others));
+    var groups = new ArrayList<APIGroupDiscovery>();
+    Merging.add(groups, others);
+    new Ranking(registry, others).sort(groups);
+    var aggregated = ListView.write(groups, APIGroupDiscovery.VALUES);
     assertEquals(List.of("c.io", "b.io", "a.io"), aggregated.findValuesAsText("name"));
-    assertEquals(List.of("v1alpha1", "v2", "v1"), aggregated.at("/items/2").findValuesAsText("version"));
+    assertEquals(List.of("v1alpha1", "v2", "v1"), aggregated.at("/2").findValuesAsText("version"));
   }
 
   @Test
   void a_server_that_does_not_answer_is_named_all_the_same() {
-    var groups = LegacyDocuments.object();
-    var legacy = new HashMap<String, ObjectNode>();
-    legacy.put("/apis", groups);
-    var silent = silent("extra.example.com/v1", 100, 100);
-    Merging.add(legacy, List.of(silent));
+    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+    var own = DiscoveryDocuments.of(registry, List.of(), "localhost:6443").legacy();
+    var silent = silent("extra.example.com/v1", 20_000, 100);
+    var legacy = DiscoveryDocuments.of(registry, List.of(silent), "localhost:6443").legacy();
+    var groups = requireNonNull(legacy.get("/apis"));
     assertEquals("extra.example.com/v1", groups.at("/groups/0/versions/0/groupVersion").asText());
-    assertEquals(Set.of("/apis", "/apis/extra.example.com"), legacy.keySet(), "what it serves nobody knows");
+    legacy.keySet().removeAll(own.keySet());
+    assertEquals(Set.of("/apis/extra.example.com"), legacy.keySet(), "what it serves nobody knows");
+  }
+
+  @Test
+  void a_subresource_without_verbs_has_null() {
+    var resources = Yaml.object("{resources: [{name: things}, {name: things/status}]}");
+    var groups = new ArrayList<APIGroupDiscovery>();
+    Merging.add(groups, List.of(new AggregatedVersion(GroupVersion.of("a.io/v1"), new Priority(1, 1), resources)));
+    assertEquals("null", groups.getFirst().json().at("/versions/0/resources/0/subresources/0/verbs").toString());
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
 import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -28,8 +29,9 @@ final class DispatcherTest {
   private final FlowReports reports = new FlowReports(dispatcher, new Pacer(2, time), time);
 
   private void level(String name, int shares, String more) {
-    dispatcher.put(Yaml.object("{metadata: {name: " + name + "}, spec: {type: Limited, limited: {"
-        + "nominalConcurrencyShares: " + shares + ", " + more + "}}}"));
+    dispatcher.put(PriorityLevelConfiguration.of(
+        Yaml.object("{metadata: {name: " + name + "}, spec: {type: Limited, limited: {"
+        + "nominalConcurrencyShares: " + shares + ", " + more + "}}}")));
   }
 
   /** The level "a", and no other that lends. */
@@ -185,7 +187,7 @@ final class DispatcherTest {
     var tickets = many(6, () -> write("u"));
     only(4, QUEUE);
     assertEquals(4, count("admitted", tickets));
-    dispatcher.remove(Yaml.object("{metadata: {name: a}}"));
+    dispatcher.remove(PriorityLevelConfiguration.of(Yaml.object("{metadata: {name: a}}")));
     tickets.subList(0, 4).forEach(Ticket::close);
     assertEquals(6, count("admitted", tickets));
     tickets.forEach(Ticket::close);
@@ -215,7 +217,7 @@ final class DispatcherTest {
       var name = "l" + random.nextInt(3);
       switch (random.nextInt(40)) {
         case 0 -> level(name, random.nextInt(9), "lendablePercent: 40, " + (random.nextBoolean() ? QUEUE : REJECT));
-        case 1 -> dispatcher.remove(Yaml.object("{metadata: {name: " + name + "}}"));
+        case 1 -> dispatcher.remove(PriorityLevelConfiguration.of(Yaml.object("{metadata: {name: " + name + "}}")));
         case 2, 3 -> time.passMillis(random.nextInt(300));
         default -> open.add(enter(name, "u" + random.nextInt(4),
             List.of("list", "watch", "create").get(random.nextInt(3)), random.nextInt(900_000)));

@@ -6,6 +6,8 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
 import dev.keelson.orchestrator.resource.GroupVersion;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +28,14 @@ final class FlowSchemasTest {
         "resourceRules: [{verbs: [get], apiGroups: [coordination.k8s.io], resources: [leases], namespaces: [a]}]");
     put("probes", 2, "[{kind: Group, group: {name: everybody}}]",
         "nonResourceRules: [{verbs: [get], nonResourceURLs: [/livez, /readyz/*]}]");
-    schemas.putLevel(Yaml.object("{metadata: {name: level, uid: l1}}"));
+    schemas.putLevel(PriorityLevelConfiguration.of(Yaml.object("{metadata: {name: level, uid: l1}}")));
   }
 
   private void put(String name, int precedence, String subjects, String rules) {
-    schemas.put(Yaml.object("{metadata: {name: " + name + ", uid: " + name + "}, spec: {matchingPrecedence: "
+    schemas.put(FlowSchema.of(
+        Yaml.object("{metadata: {name: " + name + ", uid: " + name + "}, spec: {matchingPrecedence: "
         + precedence + ", priorityLevelConfiguration: {name: level}, rules: [{subjects: " + subjects + ", " + rules
-        + "}]}}"));
+        + "}]}}")));
   }
 
   @ParameterizedTest
@@ -59,16 +62,17 @@ final class FlowSchemasTest {
   @Test
   void a_schema_without_its_level_is_skipped() {
     var request = new RequestInfo("get", "/livez", Optional.empty());
-    schemas.removeLevel(Yaml.object("{metadata: {name: level}}"));
+    schemas.removeLevel(PriorityLevelConfiguration.of(Yaml.object("{metadata: {name: level}}")));
     assertEquals("catch-all", schemas.of(user("u"), request).level());
   }
 
   @ParameterizedTest
   @CsvSource({"ByUser, u", "ByNamespace, shop"})
   void flows_are_distinguished_as_the_schema_says(String method, String distinguisher) {
-    schemas.put(Yaml.object("{metadata: {name: s}, spec: {matchingPrecedence: 3, distinguisherMethod: {type: " + method
+    schemas.put(FlowSchema.of(
+        Yaml.object("{metadata: {name: s}, spec: {matchingPrecedence: 3, distinguisherMethod: {type: " + method
         + "}, priorityLevelConfiguration: {name: level}, rules: [{subjects: [{kind: User, user: {name: u}}],"
-        + " resourceRules: [{verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*']}]}]}}"));
+        + " resourceRules: [{verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*']}]}]}}")));
     var target = new Target(new GroupVersion("", "v1"), "shop", "pods", "", "", "");
     assertEquals(distinguisher,
         schemas.of(user("u"), new RequestInfo("list", "/api", Optional.of(target))).distinguisher());
@@ -79,7 +83,7 @@ final class FlowSchemasTest {
     var everything = "nonResourceRules: [{verbs: ['*'], nonResourceURLs: ['*']}]";
     put("exempt", 1, "[{kind: User, user: {name: admin}}]", everything);
     put("a-trap", 1, "[{kind: User, user: {name: admin}}]", everything);
-    schemas.remove(Yaml.object("{metadata: {name: exempt}}"));
+    schemas.remove(FlowSchema.of(Yaml.object("{metadata: {name: exempt}}")));
     assertEquals("exempt", schemas.of(user("admin"), new RequestInfo("get", "/", Optional.empty())).schema());
   }
 

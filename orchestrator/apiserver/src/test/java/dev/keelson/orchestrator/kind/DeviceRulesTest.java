@@ -3,9 +3,11 @@ package dev.keelson.orchestrator.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +86,7 @@ final class DeviceRulesTest {
   @Test
   void deallocation_removes_the_reports_of_drivers() {
     var claim = Yaml.object(claim("devices: [{" + DEVICE + "}]"));
-    DeviceKinds.claimStatus(claim, Yaml.object(claim(ALLOCATION)), Release.LATEST);
+    DeviceKinds.claimStatus(ResourceClaim.of(claim), ResourceClaim.of(Yaml.object(claim(ALLOCATION))), Release.LATEST);
     assertEquals("{}", claim.path("status").toString());
   }
 
@@ -93,9 +95,9 @@ final class DeviceRulesTest {
     var tainted = slice("taints: [{key: k, effect: None}]");
     for (var release : List.of(Release.V1_34, Release.V1_36)) {
       var slice = Yaml.object(tainted);
-      OffDeviceFeatures.ofSlice(slice, Yaml.object(tainted), release);
+      OffDeviceFeatures.ofSlice(ResourceSlice.of(slice), ResourceSlice.of(Yaml.object(tainted)), release);
       assertEquals(Yaml.object(tainted), slice);
-      OffDeviceFeatures.ofSlice(slice, MissingNode.getInstance(), release);
+      OffDeviceFeatures.ofSlice(ResourceSlice.of(slice), ResourceSlice.ABSENT, release);
       assertEquals(release == Release.V1_36, slice.at("/spec/devices/0").has("taints"));
     }
   }
@@ -105,7 +107,8 @@ final class DeviceRulesTest {
     var deviceClass = Yaml.object("spec: {selectors: [{cel: {expression: '1'}}]}");
     assertEquals("spec.selectors[0].cel.expression: Invalid value: \"1\": must evaluate to bool or the unknown type,"
         + " not int",
-        DeviceSelectors.ofClass(deviceClass, MissingNode.getInstance(), Release.LATEST).getFirst().text());
-    assertEquals(List.of(), DeviceSelectors.ofClass(deviceClass, deviceClass, Release.LATEST));
+        DeviceSelectors.ofClass(DeviceClass.of(deviceClass), DeviceClass.ABSENT, Release.LATEST).getFirst().text());
+    assertEquals(List.of(),
+        DeviceSelectors.ofClass(DeviceClass.of(deviceClass), DeviceClass.of(deviceClass), Release.LATEST));
   }
 }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.subresource.Binding;
-import dev.keelson.orchestrator.subresource.Scale;
+import dev.keelson.orchestrator.subresource.PodBinding;
+import dev.keelson.orchestrator.subresource.Scaling;
+import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
+import dev.keelson.orchestrator.types.core.v1.Binding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,14 +96,14 @@ final class ExactRulesTest {
       """)
   void a_scale_is_checked(String scale, String field) {
     var object = Yaml.object(scale);
-    var errors = assertThrows(Refusal.class, () -> Scale.check(object, false, Release.LATEST)).text();
+    var errors = assertThrows(Refusal.class, () -> Scaling.check(Scale.of(object), false, Release.LATEST)).text();
     assertTrue(errors.contains(field), errors);
   }
 
   @Test
   void all_errors_of_a_binding_are_reported() {
     var binding = Yaml.object("{metadata: {name: a}, target: {kind: Pod}}");
-    var errors = assertThrows(Refusal.class, () -> Binding.check(binding)).text();
+    var errors = assertThrows(Refusal.class, () -> PodBinding.check(Binding.of(binding))).text();
     assertTrue(errors.contains("target.kind") && errors.contains("target.name"), errors);
   }
 

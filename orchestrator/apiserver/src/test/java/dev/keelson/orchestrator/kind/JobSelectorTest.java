@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class JobSelectorTest {
   private static ObjectNode generated(String name) {
     var job = Yaml.object("{metadata: {uid: u, name: '" + name + "'},"
         + " spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}");
-    JobSelector.generate(job);
+    JobSelector.generate(Job.of(job));
     return job;
   }
 

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,8 @@ class NetworkRulesByReleaseTest {
   @CsvSource({"labels, 2", "annotations, 1"})
   void the_labels_of_a_slice_count_for_its_generation(String field, int generation) {
     var slice = Yaml.object("{metadata: {generation: 1, " + field + ": {a: b}}, endpoints: []}");
-    NetworkStrategies.slice(slice, Yaml.object("{metadata: {generation: 1}}"), Release.LATEST);
+    NetworkStrategies.slice(
+        EndpointSlice.of(slice), EndpointSlice.of(Yaml.object("{metadata: {generation: 1}}")), Release.LATEST);
     assertEquals(generation, slice.at("/metadata/generation").asInt());
   }
 

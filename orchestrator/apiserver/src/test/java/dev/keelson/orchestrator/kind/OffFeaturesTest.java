@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,11 +28,11 @@ final class OffFeaturesTest {
       autoscaling | HorizontalPodAutoscaler | {behavior: {scaleUp: {tolerance: 50m}}} | {behavior: {scaleUp: {}}}
       """)
   void they_go_unless_the_object_had_them(String group, String kind, String spec, String kept) {
-    var off = BuiltInKind.of(group, kind).strategy().off();
+    var strategy = BuiltInKind.of(group, kind).strategy();
     var object = Yaml.object("{spec: " + spec + "}");
-    off.apply(object, object.deepCopy(), Release.V1_32);
+    strategy.dropOffFeatures(object, object.deepCopy(), Release.V1_32);
     assertEquals(Yaml.node(spec), object.path("spec"));
-    off.apply(object, MissingNode.getInstance(), Release.V1_32);
+    strategy.dropOffFeatures(object, MissingNode.getInstance(), Release.V1_32);
     assertEquals(Yaml.node(kept), object.path("spec"));
   }
 
@@ -39,7 +40,7 @@ final class OffFeaturesTest {
   @CsvSource({"V1_32, true", "V1_35, false", "V1_36, true"})
   void a_node_declares_features_since_1_36(Release release, boolean kept) {
     var node = Yaml.object("{status: {declaredFeatures: [A]}}");
-    OffFeatures.dropOfNodeStatus(node, MissingNode.getInstance(), release);
+    OffFeatures.dropOfNodeStatus(Node.of(node), Node.ABSENT, release);
     assertEquals(kept, node.path("status").has("declaredFeatures"));
   }
 

@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.subresource.Binding;
+import dev.keelson.orchestrator.subresource.PodBinding;
+import dev.keelson.orchestrator.types.core.v1.Binding;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,7 @@ final class PodReleasesTest {
       """)
   void pod_level_requests_have_defaults(String ofPod, String ofContainer, String requests, String qos) {
     var pod = LATEST.created("resources: " + ofPod + ", containers: [{resources: " + ofContainer + "}]");
-    assertEquals(requests, PodAmounts.requestsOf(pod.path("spec")).text());
+    assertEquals(requests, PodAmounts.requestsOf(Pod.of(pod).spec()).text());
     assertEquals(qos, pod.at("/status/qosClass").asText());
   }
 
@@ -162,7 +164,8 @@ final class PodReleasesTest {
   void a_binding_adds_labels_and_ends_the_nomination_since_1_35(int minor, boolean newer) {
     var writes = PodWrites.in(minor);
     var old = withStatus(writes.created(""), "nominatedNodeName: m");
-    var pod = Binding.applied(old, Yaml.object("{metadata: {labels: {zone: z}}, target: {name: m}}"), "");
+    var pod = PodBinding.applied(Pod.of(old),
+        Binding.of(Yaml.object("{metadata: {labels: {zone: z}}, target: {name: m}}")), "").tree();
     assertEquals("", writes.write("binding", pod, old));
     assertEquals(newer, pod.at("/metadata/labels").has("zone"));
     assertEquals(newer, !pod.path("status").has("nominatedNodeName"));

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,7 +32,8 @@ record PodWrites(Release release) {
         .put("apiVersion", "v1").put("kind", "Pod");
     var given = pod.withObjectProperty("spec");
     given.putIfAbsent("containers", Yaml.node("[{}]"));
-    Containers.all(given).forEach(container -> container.put("image", "i").putIfAbsent("name", Yaml.node("c")));
+    Containers.all(PodSpec.of(given))
+        .forEach(container -> container.setImage("i").tree().putIfAbsent("name", Yaml.node("c")));
     kinds().defaults(PODS, pod);
     return pod;
   }

@@ -34,7 +34,7 @@ record RuleErrors(String group, String kind, boolean namespaced, Release release
     return lines(Rules.of(release).status(rules(), object(yaml), object(old)));
   }
 
-  private KindRules rules() {
+  private KindRules<?> rules() {
     return BuiltInKind.of(group, kind).rules();
   }
 

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.subresource.Binding;
+import dev.keelson.orchestrator.subresource.PodBinding;
+import dev.keelson.orchestrator.types.core.v1.Binding;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,7 +77,7 @@ final class UnusualPodsTest {
   @CsvSource({"True, earlier", "False, now"})
   void a_binding_sets_the_time_only_of_a_transition(String status, String time) {
     var old = withStatus("conditions: [{type: PodScheduled, status: '" + status + "', lastTransitionTime: earlier}]");
-    var pod = Binding.applied(old, Yaml.object("{target: {name: m}}"), "now");
+    var pod = PodBinding.applied(Pod.of(old), Binding.of(Yaml.object("{target: {name: m}}")), "now").tree();
     assertEquals(List.of(time), pod.findValuesAsText("lastTransitionTime"));
   }
 

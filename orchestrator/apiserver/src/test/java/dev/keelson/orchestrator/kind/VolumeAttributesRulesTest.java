@@ -3,9 +3,9 @@ package dev.keelson.orchestrator.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +63,7 @@ class VolumeAttributesRulesTest {
   void a_driver_keeps_the_fields_of_its_release(Release release, int kept) {
     var driver = Yaml.object("{spec: {nodeAllocatableUpdatePeriodSeconds: 10, serviceAccountTokenInSecrets: true,"
         + " preventPodSchedulingIfMissing: true}}");
-    OffFeatures.dropOfDriver(driver, MissingNode.getInstance(), release);
+    OffFeatures.dropOfDriver(CSIDriver.of(driver), CSIDriver.ABSENT, release);
     assertEquals(kept, driver.path("spec").size());
   }
 }

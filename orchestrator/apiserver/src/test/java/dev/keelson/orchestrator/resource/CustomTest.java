@@ -3,8 +3,9 @@ package dev.keelson.orchestrator.resource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceConversion;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
 import org.junit.jupiter.api.Test;
 
 /** What is kept of a definition's version. */
@@ -20,7 +21,7 @@ final class CustomTest {
   private static Custom custom(String schema) {
     var version = Yaml.object("{name: v1, served: true, schema: {}}");
     version.withObjectProperty("schema").set("openAPIV3Schema", Yaml.node(schema));
-    return new Custom(version, MissingNode.getInstance(), "ThingList", false);
+    return new Custom(CustomResourceDefinitionVersion.of(version), CustomResourceConversion.ABSENT, "ThingList", false);
   }
 
   @Test
@@ -30,7 +31,7 @@ final class CustomTest {
         properties:
           description: {type: string, default: {description: stays}}
           items: {type: array, items: {type: string}}
-        """), custom(SCHEMA).schema());
+        """), custom(SCHEMA).schema().json());
   }
 
   @Test

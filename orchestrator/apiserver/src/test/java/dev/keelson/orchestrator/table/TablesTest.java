@@ -3,10 +3,10 @@ package dev.keelson.orchestrator.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.kind.BuiltInKind;
 import dev.keelson.orchestrator.table.Tables.Include;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +97,8 @@ final class TablesTest {
       apps | ReplicaSet | spec: {replicas: 3}, status: {replicas: 2} | x ; 3 ; 2 ; 0 ; 60m ;  ;  ; <none>
       batch | Job | spec: {completions: 2}, status: {succeeded: 1, startTime: '2026-11-21T11:59:00Z'} \
       | x ; Running ; 1/2 ; 60s ; 60m ;  ;  ; <none>
+      batch | CronJob | spec: {schedule: '@daily', jobTemplate: {spec: {selector: {matchLabels: {a: b}}}}} \
+      | x ; @daily ; <none> ; False ; 0 ; <none> ; 60m ;  ;  ; a=b
       batch | CronJob | spec: {schedule: '* * * * *'} | x ; * * * * * ; <none> ; False ; 0 ; <none> ; 60m ;  ;  ; <none>
       `` | Service | spec: {type: NodePort, clusterIP: 10.96.0.9, ports: [{port: 80, nodePort: 30080, protocol: TCP}], \
       selector: {b: c, a: b}} | x ; NodePort ; 10.96.0.9 ; <none> ; 80:30080/TCP ; 60m ; a=b,b=c
@@ -169,14 +171,14 @@ final class TablesTest {
         - {name: Tags, type: string, jsonPath: '.spec.tags[*]'}
         - {name: Odd, type: string, jsonPath: ".metadata.annotations['a.b/c']"}
         - {name: None, type: string, jsonPath: .spec.none}
-        """));
+        """).valueStream().map(CustomResourceColumnDefinition::of).toList());
     assertEquals("Name Size Ready* Since Tags Odd None", names(table));
     assertEquals("x | 3 | True | 60m | a,b | odd | null", cells(table, """
         metadata: {name: x, creationTimestamp: '2026-11-21T11:00:00Z', annotations: {a.b/c: odd}}
         spec: {size: 3, tags: [a, b]}
         status: {conditions: [{type: Other, status: 'False'}, {type: Ready, status: 'True'}]}
         """));
-    assertEquals("Name Age", names(Tables.custom(MissingNode.getInstance())));
+    assertEquals("Name Age", names(Tables.custom(List.of())));
   }
 
   @ParameterizedTest

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.subresource.Binding;
+import dev.keelson.orchestrator.subresource.PodBinding;
+import dev.keelson.orchestrator.types.core.v1.Binding;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +26,8 @@ final class BindingTest {
   private ObjectNode bind(String uid) {
     var binding = object("{'metadata':{'name':'web-0','uid':'" + uid + "'},'target':{'name':'n'}}");
     var write = TestPipelines.write(TestPipelines.resource("v1", "pods"), "web-0", "binding");
-    return bench.change(write, old ->
-        new Desired(Binding.applied(old.orElseThrow(), binding, TestPipelines.NOW), false))
+    return bench.change(write, old -> new Desired(
+        PodBinding.applied(Pod.of(old.orElseThrow()), Binding.of(binding), TestPipelines.NOW).tree(), false))
         .object();
   }
 }

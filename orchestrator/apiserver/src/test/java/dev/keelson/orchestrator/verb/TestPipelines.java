@@ -86,7 +86,7 @@ final class TestPipelines {
 
   Deletion.Outcome delete(Write write, String options) {
     return deletion.delete(write, objects,
-        DeleteOptions.of(Optional.of(object(options)), Queries.NONE, Release.V1_32));
+        DeleteRequest.of(Optional.of(object(options)), Queries.NONE, Release.V1_32));
   }
 
   private static final class NoKinds implements Kinds {

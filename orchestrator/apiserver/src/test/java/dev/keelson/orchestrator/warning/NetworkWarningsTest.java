@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,8 @@ class NetworkWarningsTest {
   private static List<String> warnings(Release release, String spec) {
     var warnings = new ArrayList<String>();
     NetworkWarnings.ofService(
-        FieldValue.of(Yaml.object("spec: {" + spec + "}"), new ArrayList<>(), release), new Findings(warnings::add));
+        ServiceField.of(FieldValue.of(Yaml.object("spec: {" + spec + "}"), new ArrayList<>(), release)),
+        new Findings(warnings::add));
     return warnings;
   }
 

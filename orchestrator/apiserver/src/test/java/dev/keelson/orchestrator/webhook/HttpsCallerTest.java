@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ServiceReference;
+import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +43,7 @@ final class HttpsCallerTest {
     var random = new Random(1);
     var first = new HashSet<String>();
     for (int i = 0; i < 50; i++) {
-      first.add(ServiceAddress.all(CLIENT.path("service"), lookup, random).getFirst());
+      first.add(ServiceAddress.all(ServiceReference.of(CLIENT.path("service")), lookup, random).getFirst());
     }
     assertEquals(Set.of("https://127.0.0.2:1/", "https://[::1]:1/", "https://127.0.0.1:2/"), first);
   }
@@ -57,7 +59,8 @@ final class HttpsCallerTest {
           service(subset(reserved.getLocalPort()) + "," + subset(listening.getLocalPort())), new Random(1));
       for (int i = 0; i < 10; i++) {
         int before = reached.get();
-        assertThrows(CallFailed.class, () -> caller.call(CLIENT, Yaml.node("{}"), Duration.ofMinutes(1)));
+        assertThrows(CallFailed.class, () -> caller.call(WebhookClientConfig.of(
+            CLIENT), Yaml.node("{}"), Duration.ofMinutes(1)));
         assertTrue(reached.get() > before);
       }
     }

@@ -17,6 +17,7 @@ import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.serving.http.tls.KeyStores;
 import java.io.IOException;
@@ -80,7 +81,8 @@ final class HttpsCallerTlsTest {
           .with("", "endpoints", "{'metadata':{'namespace':'ns','name':'s'},'subsets':[{'addresses':"
               + "[{'ip':'127.0.0.1'}],'ports':[{'port':" + https.getAddress().getPort() + "}]}]}");
       return new HttpsCaller(lookup, new Random(1))
-          .call(Yaml.node("{" + target + ", caBundle: '" + caBundle + "'}"), REVIEW, Duration.ofMinutes(1));
+          .call(WebhookClientConfig.of(
+              Yaml.node("{" + target + ", caBundle: '" + caBundle + "'}")), REVIEW, Duration.ofMinutes(1));
     }
 
     @Override

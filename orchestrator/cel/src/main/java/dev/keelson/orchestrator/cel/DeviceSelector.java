@@ -7,6 +7,8 @@ import dev.cel.extensions.CelExtensions;
 import dev.keelson.orchestrator.cel.cost.Meter;
 import dev.keelson.orchestrator.cel.type.Declared;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.resource.v1.Device;
+import dev.keelson.orchestrator.types.resource.v1.DeviceAttribute;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.SemanticVersion;
@@ -58,12 +60,13 @@ public final class DeviceSelector {
    * @throws BadExpression when that fails, costs too much or gives no boolean
    */
   public boolean matches(String driver, JsonNode device, Budget budget) {
+    var fields = Device.of(device);
     Map<String, Object> value;
     try {
       value = Map.of("driver", driver,
-          "allowMultipleAllocations", device.path("allowMultipleAllocations").asBoolean(),
-          "attributes", new Domains(device.path("attributes"), driver, DeviceSelector::attribute),
-          "capacity", new Domains(device.path("capacity"), driver, one -> Quantity.parse(one.path("value").asText())));
+          "allowMultipleAllocations", fields.allowMultipleAllocations().orElse(false),
+          "attributes", new Domains(fields.attributes(), driver, DeviceSelector::attribute),
+          "capacity", new Domains(fields.capacity(), driver, one -> Quantity.parse(one.valueText())));
     } catch (InvalidValue | IllegalArgumentException wrong) {
       throw new BadExpression("invalid device: " + wrong.getMessage());
     }
@@ -73,11 +76,11 @@ public final class DeviceSelector {
     throw new BadExpression("the result of the expression is not a bool");
   }
 
-  private static Object attribute(JsonNode attribute) {
-    if (attribute.has("version")) {
-      return SemanticVersion.parse(attribute.path("version").asText());
+  private static Object attribute(DeviceAttribute attribute) {
+    if (attribute.version().isPresent()) {
+      return SemanticVersion.parse(attribute.version().get());
     }
-    return attribute.valueStream().filter(JsonNode::isValueNode).findFirst()
+    return attribute.json().valueStream().filter(JsonNode::isValueNode).findFirst()
         .map(value -> Values.of(value, MissingNode.getInstance()))
         .orElseThrow(() -> new IllegalArgumentException("unsupported attribute value"));
   }

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.cel;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,8 +11,8 @@ final class Domains extends AbstractMap<String, Map<String, Object>> {
   private final Map<String, Map<String, Object>> known = new HashMap<>();
 
   /** @param driver the domain of names that have none */
-  Domains(JsonNode byName, String driver, Function<JsonNode, Object> value) {
-    byName.forEachEntry((name, entry) -> {
+  <T> Domains(Map<String, T> byName, String driver, Function<T, Object> value) {
+    byName.forEach((name, entry) -> {
       int slash = name.indexOf('/');
       known.computeIfAbsent(slash < 0 ? driver : name.substring(0, slash), _ -> new HashMap<>())
           .put(name.substring(slash + 1), value.apply(entry));

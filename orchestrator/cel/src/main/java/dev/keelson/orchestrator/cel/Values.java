@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.keelson.orchestrator.cel.type.Identifiers;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import dev.keelson.orchestrator.value.SchemaDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,17 +25,21 @@ public final class Values {
    * @param schema JSONSchemaProps; missing where nothing is known
    */
   public static Object of(JsonNode value, JsonNode schema) {
+    return of(value, JSONSchemaProps.of(schema));
+  }
+
+  private static Object of(JsonNode value, JSONSchemaProps schema) {
     return switch (value.getNodeType()) {
-      case STRING -> text(value.textValue(), schema.path("format").asText());
+      case STRING -> text(value.textValue(), schema.format());
       case BOOLEAN -> value.booleanValue();
       case NUMBER -> isInteger(value, schema) ? (Object) value.longValue() : value.doubleValue();
       case ARRAY -> {
         var items = new ArrayList<Object>();
-        value.forEach(item -> items.add(of(item, schema.path("items"))));
-        yield switch (schema.path("x-kubernetes-list-type").asText()) {
+        value.forEach(item -> items.add(of(item, schema.items())));
+        yield switch (schema.xKubernetesListType().orElse("")) {
           case "set" -> new Unordered(items, List.of());
-          case "map" -> new Unordered(items, schema.path("x-kubernetes-list-map-keys").valueStream()
-              .map(key -> Identifiers.escaped(key.asText())).toList());
+          case "map" -> new Unordered(items, schema.xKubernetesListMapKeys().stream()
+              .map(Identifiers::escaped).toList());
           default -> items;
         };
       }
@@ -44,23 +49,24 @@ public final class Values {
   }
 
   /** An integer field may hold 2.0 until the object is stored. */
-  private static boolean isInteger(JsonNode number, JsonNode schema) {
-    var type = schema.path("type").asText();
+  private static boolean isInteger(JsonNode number, JSONSchemaProps schema) {
+    var type = schema.type();
     return number.isIntegralNumber() ? !type.equals("number")
         : type.equals("integer") && number.canConvertToExactIntegral() && number.canConvertToLong();
   }
 
-  private static Object object(JsonNode value, JsonNode schema) {
+  private static Object object(JsonNode value, JSONSchemaProps schema) {
     var members = new LinkedHashMap<String, Object>();
-    var properties = schema.path("properties");
+    var properties = schema.properties();
+    var others = JSONSchemaProps.of(schema.additionalProperties());
     for (var member : value.properties()) {
       var name = member.getKey();
-      boolean property = properties.has(name);
+      boolean property = properties.containsKey(name);
       if (property && member.getValue().isNull()) {
         continue; // to has(), a null field is absent, unlike a null in a map
       }
       members.put(property ? Identifiers.escaped(name) : name,
-          of(member.getValue(), property ? properties.path(name) : schema.path("additionalProperties")));
+          of(member.getValue(), property ? properties.getOrZero(name) : others));
     }
     return members;
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.orchestrator.cel.type.Declared;
 import dev.keelson.orchestrator.cel.type.SchemaTypes;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is known of expressions before they run. Costs are the figures of Kubernetes 1.32 for the same schemas. */
 final class OutlineTest {
   private static Outline outline(String schema, String expression) {
-    var type = SchemaTypes.of("selfType", Yaml.node(schema), false).orElseThrow();
+    var type = SchemaTypes.of("selfType", JSONSchemaProps.of(Yaml.node(schema)), false).orElseThrow();
     return new Language(Map.of("self", type, "oldSelf", type)).examine(expression);
   }
 
@@ -50,7 +51,7 @@ final class OutlineTest {
       {type: object, properties: {a: {type: string}, b: {type: string}}} | self.a.split(self.b) == []    | 629160
       """)
   void a_cost_follows_from_the_limits_of_the_schema(String schema, String expression, long cost) {
-    var type = SchemaTypes.of("selfType", Yaml.node(schema), false).orElseThrow();
+    var type = SchemaTypes.of("selfType", JSONSchemaProps.of(Yaml.node(schema)), false).orElseThrow();
     assertEquals(cost, outline(schema, expression).cost(type));
   }
 

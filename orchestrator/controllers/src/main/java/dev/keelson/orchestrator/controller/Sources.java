@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.client.informer.ObjectListener;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,6 +19,14 @@ public interface Sources {
 
   /** As the other, for a controller that looks at what has changed; it adds keys with {@link #wake}. */
   void on(ResourceType type, Listener listener);
+
+  default <T extends ApiObject> void on(ObjectType<T> type, Function<? super T, Stream<ObjectKey>> keys) {
+    on(ResourceType.of(type), object -> keys.apply(type.view(object)));
+  }
+
+  default <T extends ApiObject> void on(ObjectType<T> type, ObjectListener<T> listener) {
+    on(ResourceType.of(type), Listener.of(type, listener));
+  }
 
   /** Such objects wake nobody any more, and are forgotten. */
   void off(ResourceType type);
@@ -32,5 +43,9 @@ public interface Sources {
   /** Any change of such an object wakes its own key. */
   default void onEach(ResourceType type) {
     on(type, object -> Stream.of(ObjectKey.of(object)));
+  }
+
+  default void onEach(ObjectType<?> type) {
+    onEach(ResourceType.of(type));
   }
 }

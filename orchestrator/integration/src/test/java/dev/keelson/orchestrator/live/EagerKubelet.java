@@ -7,8 +7,6 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.pod.PodPhase;
 
 /** Makes every pod run and be ready, as soon as it sees it; except those whose image is called {@code broken}. */
 public final class EagerKubelet implements Controller {
@@ -33,8 +31,8 @@ public final class EagerKubelet implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     pods.get(key)
-        .filter(Pods::isActive)
-        .filter(pod -> !PodPhase.of(pod).equals("Running"))
+        .filter(States::isActive)
+        .filter(pod -> !pod.at("/status/phase").asText().equals("Running"))
         .filter(pod -> !pod.at("/spec/containers/0/image").asText().equals("broken"))
         .ifPresent(kubelet::run);
     return Outcome.SETTLED;

@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Clock;
@@ -75,7 +74,7 @@ public final class TestKubelet {
       container.putObject("state").putObject("terminated").put("exitCode", exitCode).put("finishedAt", now);
     }
     // Phases never go back from an end; whoever reads an old one here has lost a race.
-    return !PodPhase.isEnded(pod)
+    return !States.isEnded(pod)
         && succeeds(() -> client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(patch).status()));
   }
 

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -38,7 +39,7 @@ final class ControlPlaneLabelTest {
       register(api.admin(), "same-name", "10.0.0.2");
       register(api.admin(), "m1", "10.0.0.1");
       new ControlPlaneLabel(api.admin(), "same-name", SERVER)
-          .reconcile(api.admin().get(ResourceTypes.NODES, ObjectKey.of("same-name")));
+          .reconcile(api.admin().get(Node.TYPE, ObjectKey.of("same-name")));
 
       assertTrue(labelled.await(2, TimeUnit.MINUTES));
       assertTrue(isLabelled(api.admin(), "m1"));

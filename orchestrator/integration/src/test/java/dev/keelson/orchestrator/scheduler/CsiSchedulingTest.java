@@ -12,7 +12,9 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,9 +86,10 @@ final class CsiSchedulingTest {
             source: {inlineVolumeSpec: {accessModes: [ReadWriteMany], csi: {driver: example.com, volumeHandle: old}}}
           """.formatted(node, node)));
     }
-    cluster.startScheduler(1, EventRecorder.NONE, SchedulerConfiguration.read(Yaml.node("""
+    cluster.startScheduler(1, EventRecorder.NONE,
+        SchedulerConfiguration.read(KubeSchedulerConfiguration.of(Yaml.node("""
         {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
-         profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 0}}]}]}""")));
+         profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 0}}]}]}"""))));
     cluster.await("no place", () -> cluster.condition("p").contains("2 node(s) exceed max volume count"));
     client.delete(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of("b"), Deletion.usual());
     cluster.await("timeout", () -> cluster.hasEvent("p", "FailedScheduling", FAILED + "context deadline exceeded"));
@@ -115,8 +118,8 @@ final class CsiSchedulingTest {
     claim(name);
     cluster.pod(name, "cpu: 1", "volumes: [{name: v, persistentVolumeClaim: {claimName: " + name + "}}]");
     cluster.await("a decision", () -> cluster.condition(name).contains("exceed max volume count")
-        || !new ClaimView(client.get(PERSISTENT_VOLUME_CLAIMS, claim)).selectedNode().isEmpty());
-    assertEquals("", new ClaimView(client.get(PERSISTENT_VOLUME_CLAIMS, claim)).selectedNode(), name);
+        || !VolumeClaims.selectedNode(client.get(PersistentVolumeClaim.TYPE, claim)).isEmpty());
+    assertEquals("", VolumeClaims.selectedNode(client.get(PersistentVolumeClaim.TYPE, claim)), name);
   }
 
   @Test
@@ -159,6 +162,6 @@ final class CsiSchedulingTest {
   }
 
   private String selected() {
-    return new ClaimView(client.get(PERSISTENT_VOLUME_CLAIMS, CLAIM)).selectedNode();
+    return VolumeClaims.selectedNode(client.get(PersistentVolumeClaim.TYPE, CLAIM));
   }
 }

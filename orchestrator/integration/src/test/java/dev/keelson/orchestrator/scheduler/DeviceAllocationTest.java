@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -137,9 +138,10 @@ final class DeviceAllocationTest {
       node(cluster, "n1", "{name: a, bindingConditions: [Attached], bindingFailureConditions: [Broken]}");
       newClaim(cluster, "c");
       pod(cluster, "p", "c");
-      cluster.startScheduler(1, (_, _, _, _) -> { }, SchedulerConfiguration.read(Yaml.node("""
+      cluster.startScheduler(1, (_, _, _, _) -> { },
+          SchedulerConfiguration.read(KubeSchedulerConfiguration.of(Yaml.node("""
           {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
-           profiles: [{pluginConfig: [{name: DynamicResources, args: {bindingTimeout: 1s}}]}]}""")));
+           profiles: [{pluginConfig: [{name: DynamicResources, args: {bindingTimeout: 1s}}]}]}"""))));
       cluster.await("a allocated", () -> claim(cluster, "c").findPath("device").asText().equals("a"));
       node(cluster, "n2", "{name: b}");
       cluster.admin().patch(ResourceTypes.RESOURCE_SLICES, ObjectKey.of("n1"),

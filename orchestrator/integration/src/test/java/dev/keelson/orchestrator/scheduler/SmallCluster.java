@@ -23,6 +23,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
@@ -126,13 +128,13 @@ final class SmallCluster implements AutoCloseable {
   }
 
   List<PodInfo> podInfos() {
-    return pods().stream().map(PodReader::read).toList();
+    return pods().stream().map(Pod::of).map(PodReader::read).toList();
   }
 
   /** Nodes with the pods that are bound to them. */
   List<NodeInfo> nodes() {
     var pods = podInfos();
-    return admin.list(ResourceTypes.NODES, Selection.ALL).items().stream().map(NodeReader::read).map(facts -> {
+    return admin.list(Node.TYPE, Selection.ALL).stream().map(NodeReader::read).map(facts -> {
       var node = NodeInfo.empty(facts);
       for (var pod : pods) {
         node = pod.placement().node().equals(facts.name()) ? node.plus(pod) : node;

@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.controller.balancer.BalancerController;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;

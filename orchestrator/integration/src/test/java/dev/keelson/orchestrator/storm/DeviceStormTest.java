@@ -17,6 +17,7 @@ import dev.keelson.orchestrator.controller.node.DeviceTaintEvictionController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,8 +106,9 @@ final class DeviceStormTest {
       createPod("p", "resourceClaimTemplateName: t");
       client.create(ResourceTypes.RESOURCE_CLAIM_TEMPLATES, "default",
           Yaml.object("{metadata: {name: t}, spec: {metadata: {labels: {a: b}}, spec: " + REQUESTS + "}}"));
-      until(storm, "a claim in the pod's status", () -> !PodClaims.names(pod("p")).isEmpty());
-      assertEquals(List.of(PodClaims.names(pod("p")).get("gpu")), claims().stream().map(Metadata::name).toList());
+      until(storm, "a claim in the pod's status", () -> !PodClaims.names(Pod.of(pod("p"))).isEmpty());
+      assertEquals(List.of(PodClaims.names(Pod.of(pod("p"))).get("gpu")),
+          claims().stream().map(Metadata::name).toList());
       assertEquals("b", claims().getFirst().at("/metadata/labels/a").asText());
       allocate(claims().getFirst(), "");
       until(storm, "a reservation", () -> consumers().equals(List.of("p")));

@@ -14,9 +14,9 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.cron.CronJobController;
 import dev.keelson.orchestrator.controller.job.JobController;
 import dev.keelson.orchestrator.controller.job.StrayPodController;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class JobStormTest {
         world.release(ResourceTypes.PODS, key.namespace());
         world.active(key.namespace()).forEach(pod -> end(pod, succeeded));
         removeDeleted(key.namespace());
-      }, () -> Conditions.isTrue(client.get(ResourceTypes.JOBS, key), "Complete"));
+      }, () -> States.isTrue(client.get(ResourceTypes.JOBS, key), "Complete"));
       assertTrue(client.get(ResourceTypes.JOBS, key).path("status").path("succeeded").asInt() >= COMPLETIONS);
     }
   }
@@ -102,7 +102,7 @@ final class JobStormTest {
   }
 
   private void removeDeleted(String namespace) {
-    client.list(ResourceTypes.PODS, Selection.of(namespace)).items().stream().filter(Pods::isDeleting)
+    client.list(ResourceTypes.PODS, Selection.of(namespace)).items().stream().filter(Metadata::isDeleting)
         .forEach(world.kubelet()::remove);
   }
 
@@ -124,7 +124,7 @@ final class JobStormTest {
       world.active(key.namespace()).forEach(pod -> world.kubelet().end(pod, 0));
       watches.deliver(ResourceTypes.PODS);
       controller.reconcile(key);
-      assertTrue(Conditions.isTrue(client.get(ResourceTypes.JOBS, key), "Complete"));
+      assertTrue(States.isTrue(client.get(ResourceTypes.JOBS, key), "Complete"));
       watches.deliver(ResourceTypes.PODS);
       assertEquals(Outcome.SETTLED, controller.reconcile(key));
       assertEquals(Outcome.SETTLED, controller.reconcile(key));
@@ -149,7 +149,7 @@ final class JobStormTest {
         if (random.nextInt(15) == 0) {
           storm.outage(Duration.ofMinutes(random.nextInt(60)));
         }
-        var unfinished = jobs(key.namespace()).stream().filter(job -> !Conditions.isTrue(job, "Complete")).toList();
+        var unfinished = jobs(key.namespace()).stream().filter(job -> !States.isTrue(job, "Complete")).toList();
         assertTrue(unfinished.size() <= 1, () -> "at a time: " + unfinished);
         if (random.nextInt(20) == 0) {
           unfinished.forEach(this::finish);
@@ -157,7 +157,7 @@ final class JobStormTest {
       }
       var last = storm.now();
       storm.calm("a run after the storm", () -> jobs(key.namespace()).forEach(this::finish), () ->
-          Pods.time(client.get(ResourceTypes.CRON_JOBS, key).path("status").path("lastScheduleTime"))
+          client.get(CronJob.TYPE, key).status().lastScheduleTime()
               .filter(last::isBefore).isPresent());
     }
   }
@@ -167,7 +167,7 @@ final class JobStormTest {
   }
 
   private void finish(ObjectNode job) {
-    if (!Conditions.isTrue(job, "Complete")) {
+    if (!States.isTrue(job, "Complete")) {
       var status = job.withObjectProperty("status").put("succeeded", 1).put("startTime", "2026-01-01T00:00:00Z")
           .put("completionTime", "2026-01-01T00:00:01Z");
       for (var type : List.of("SuccessCriteriaMet", "Complete")) {

@@ -18,8 +18,8 @@ import dev.keelson.orchestrator.controller.bootstrap.TokenCleanerController;
 import dev.keelson.orchestrator.controller.certificate.ApprovalController;
 import dev.keelson.orchestrator.controller.certificate.CleaningController;
 import dev.keelson.orchestrator.controller.certificate.SigningController;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.NodeCredentials;
@@ -131,7 +131,7 @@ final class JoinStormTest {
     for (var request : now) {
       var certificate = request.at("/status/certificate").asText("");
       if (!certificate.isEmpty()) {
-        assertTrue(Conditions.isTrue(request, "Approved") && !Conditions.isTrue(request, "Denied"), request::toString);
+        assertTrue(States.isTrue(request, "Approved") && !States.isTrue(request, "Denied"), request::toString);
         var asked = SigningRequest.parse(Base64.getDecoder().decode(request.at("/spec/request").asText()));
         assertEquals(asked.key(), NodeCredentials.chain(Base64.getDecoder().decode(certificate), "").getFirst()
             .getPublicKey());

@@ -13,9 +13,9 @@ import dev.keelson.orchestrator.controller.disruption.DisruptionController;
 import dev.keelson.orchestrator.controller.endpoint.EndpointSliceController;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsController;
 import dev.keelson.orchestrator.controller.endpoint.MirroringController;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.quota.QuotaController;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.seeds.Seeds;
@@ -69,7 +69,7 @@ final class ServiceStormTest {
 
   private void serve(String namespace) {
     world.serve(namespace);
-    for (var pod : world.active(namespace).stream().filter(Pods::isReady).toList()) {
+    for (var pod : world.active(namespace).stream().filter(States::isReady).toList()) {
       var address = "10.1.0." + Metadata.name(pod).charAt(1);
       client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(Yaml.object(
           "{status: {podIP: %1$s, podIPs: [{ip: %1$s}]}}".formatted(address))).status());
@@ -93,7 +93,7 @@ final class ServiceStormTest {
         }
       }
       storm.calm("all pods are served", () -> serve(key.namespace()), () -> {
-        var ready = world.active(key.namespace()).stream().filter(Pods::isReady)
+        var ready = world.active(key.namespace()).stream().filter(States::isReady)
             .map(pod -> pod.path("status").path("podIP").asText()).sorted().toList();
         return ready.equals(addresses(client.get(ResourceTypes.ENDPOINTS, key).at("/subsets/0/addresses"), "ip"))
             && ready.equals(client.list(ResourceTypes.ENDPOINT_SLICES, Selection.of(key.namespace())).items().stream()
@@ -161,11 +161,11 @@ final class ServiceStormTest {
   }
 
   private int healthy(String namespace) {
-    return (int) world.active(namespace).stream().filter(Pods::isReady).count();
+    return (int) world.active(namespace).stream().filter(States::isReady).count();
   }
 
   private boolean evict(String namespace) {
-    var pod = world.active(namespace).stream().filter(Pods::isReady).findFirst();
+    var pod = world.active(namespace).stream().filter(States::isReady).findFirst();
     if (pod.isEmpty()) {
       return false;
     }

@@ -16,12 +16,13 @@ import dev.keelson.orchestrator.controller.daemon.DaemonSetController;
 import dev.keelson.orchestrator.controller.deployment.DeploymentController;
 import dev.keelson.orchestrator.controller.namespace.NamespaceController;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.controller.stateful.StatefulSetController;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,7 +83,7 @@ final class StormTest {
 
   private boolean isAll(String namespace, int count, String image) {
     var pods = world.active(namespace);
-    return pods.size() == count && pods.stream().allMatch(pod -> Pods.isReady(pod) && image(pod).equals(image));
+    return pods.size() == count && pods.stream().allMatch(pod -> States.isReady(pod) && image(pod).equals(image));
   }
 
   @Seeds(3)
@@ -122,7 +123,7 @@ final class StormTest {
             .mapToInt(set -> set.path("spec").path("replicas").asInt()).sum();
         assertTrue(wanted <= REPLICAS + SURGE, () -> wanted + " replicas wanted");
         var bySet = world.active(key.namespace()).stream()
-            .collect(Collectors.groupingBy(OwnerReferences::controllerUid, Collectors.counting()));
+            .collect(Collectors.groupingBy(pod -> OwnerReferences.controllerUid(Pod.of(pod)), Collectors.counting()));
         assertTrue(bySet.values().stream().allMatch(count -> count <= REPLICAS + SURGE + storm.lostCreations()),
             () -> "pods by set: " + bySet);
       }

@@ -12,8 +12,8 @@ import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
@@ -45,7 +45,7 @@ final class TestEnvironment {
   }
 
   List<ObjectNode> active(String namespace) {
-    return client.list(ResourceTypes.PODS, Selection.of(namespace)).items().stream().filter(Pods::isActive).toList();
+    return client.list(ResourceTypes.PODS, Selection.of(namespace)).items().stream().filter(States::isActive).toList();
   }
 
   void delete(ObjectNode pod) {
@@ -58,9 +58,9 @@ final class TestEnvironment {
 
   void serve(String namespace) {
     for (var pod : client.list(ResourceTypes.PODS, Selection.of(namespace)).items()) {
-      if (Pods.isDeleting(pod)) {
+      if (Metadata.isDeleting(pod)) {
         kubelet.remove(pod);
-      } else if (!Pods.isReady(pod)) {
+      } else if (!States.isReady(pod)) {
         kubelet.run(pod);
       }
     }

@@ -14,11 +14,11 @@ import dev.keelson.orchestrator.controller.account.RootAuthorityController;
 import dev.keelson.orchestrator.controller.account.TokenSecretController;
 import dev.keelson.orchestrator.controller.autoscale.AutoscaleController;
 import dev.keelson.orchestrator.controller.disruption.StaleDisruptionController;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.controller.ttl.ExpiryController;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.seeds.Seeds;
@@ -222,7 +222,7 @@ final class UpkeepStormTest {
   }
 
   private boolean isTarget(ObjectKey pod) {
-    return Conditions.isTrue(client.get(ResourceTypes.PODS, pod), "DisruptionTarget");
+    return States.isTrue(client.get(ResourceTypes.PODS, pod), "DisruptionTarget");
   }
 
   private void aim(ObjectKey pod, Storm storm) {

@@ -11,12 +11,12 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.binding.BinderController;
 import dev.keelson.orchestrator.controller.garbage.GarbageController;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.stateful.StatefulSetController;
 import dev.keelson.orchestrator.controller.volume.ClaimProtectionController;
 import dev.keelson.orchestrator.controller.volume.EphemeralVolumeController;
 import dev.keelson.orchestrator.controller.volume.VolumeProtectionController;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
@@ -179,7 +179,7 @@ final class VolumeStormTest {
     var pods = world.active("default");
     var claims = claims().stream().filter(claim -> !Metadata.isDeleting(claim)).map(Metadata::name)
         .collect(Collectors.toSet());
-    return pods.size() == 2 && pods.stream().allMatch(Pods::isReady)
+    return pods.size() == 2 && pods.stream().allMatch(States::isReady)
         && claims.equals(Set.of("data-x-0", "data-x-1", "x-0-own", "x-1-own"));
   }
 }

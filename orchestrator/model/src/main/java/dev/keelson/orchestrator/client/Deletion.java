@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.meta.v1.DeleteOptions;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -45,16 +44,14 @@ public record Deletion(
     return new Deletion(policy, graceSeconds, uid, Optional.of(expected));
   }
 
-  /** {@code DeleteOptions}. */
-  ObjectNode body() {
-    var options = JsonNodeFactory.instance.objectNode().put("kind", "DeleteOptions").put("apiVersion", "v1");
-    graceSeconds.ifPresent(seconds -> options.put("gracePeriodSeconds", seconds));
+  DeleteOptions body() {
+    var options = DeleteOptions.empty().setKind("DeleteOptions").setApiVersion("v1");
+    graceSeconds.ifPresent(options::setGracePeriodSeconds);
     if (!policy.isEmpty()) {
-      options.put("propagationPolicy", policy);
+      options.setPropagationPolicy(policy);
     }
-    uid.ifPresent(expected -> options.withObjectProperty("preconditions").put("uid", expected));
-    resourceVersion.ifPresent(
-        expected -> options.withObjectProperty("preconditions").put("resourceVersion", expected));
+    uid.ifPresent(expected -> options.editPreconditions().setUid(expected));
+    resourceVersion.ifPresent(expected -> options.editPreconditions().setResourceVersion(expected));
     return options;
   }
 }

@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.ManagedFieldsCut;
+import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,17 +49,17 @@ final class LineStream implements ChangeStream {
       case "MODIFIED" -> new ChangeEvent(ChangeEvent.Type.MODIFIED, object);
       case "DELETED" -> new ChangeEvent(ChangeEvent.Type.DELETED, object);
       case "BOOKMARK" -> new ChangeEvent(ChangeEvent.Type.BOOKMARK, object);
-      case "ERROR" -> throw StatusReader.read(object.path("code").asInt(), object);
+      case "ERROR" -> throw StatusReader.read(Status.of(object).code(), Status.of(object));
       default -> throw new IOException("unknown watch event type: " + type);
     };
   }
 
-  /** All that there is, as one document: a Status. Instead of {@link #next}. */
-  JsonNode rest() {
+  /** All that there is, as one document. Instead of {@link #next}. */
+  Status rest() {
     try {
-      return reader.readTree(bytes);
+      return Status.of(reader.readTree(bytes));
     } catch (IOException broken) {
-      return JsonNodeFactory.instance.objectNode();
+      return Status.ABSENT;
     }
   }
 

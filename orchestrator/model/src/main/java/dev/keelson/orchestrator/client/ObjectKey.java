@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record ObjectKey(String namespace, String name) implements Comparable<ObjectKey> {
   public static ObjectKey of(ObjectNode object) {
-    return new ObjectKey(Metadata.namespace(object), Metadata.name(object));
+    return of(ApiObject.of(object));
+  }
+
+  public static ObjectKey of(ApiObject object) {
+    var metadata = object.metadata();
+    return new ObjectKey(metadata.namespace(), metadata.name());
   }
 
   /** Of a resource of the cluster. */

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.view.View;
 
 /**
  * A patch for an object.
@@ -15,9 +16,17 @@ public record Patch(String contentType, JsonNode body, String subresource, Strin
     return new Patch("application/merge-patch+json", body, "", "");
   }
 
+  public static Patch merge(View body) {
+    return merge(body.tree());
+  }
+
   /** Lists are merged by the keys of their schema. */
   public static Patch strategic(JsonNode body) {
     return new Patch("application/strategic-merge-patch+json", body, "", "");
+  }
+
+  public static Patch strategic(View body) {
+    return strategic(body.tree());
   }
 
   /** The same on the subresource {@code status}. */

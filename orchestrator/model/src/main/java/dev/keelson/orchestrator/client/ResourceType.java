@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.client;
 
+import dev.keelson.orchestrator.types.ObjectType;
+
 /**
  * A resource as named in paths, and the kind of its objects.
  *
@@ -7,6 +9,10 @@ package dev.keelson.orchestrator.client;
  * @param plural such as {@code pods}
  */
 public record ResourceType(String group, String version, String plural, String kind) {
+  public static ResourceType of(ObjectType<?> type) {
+    return new ResourceType(type.group(), type.version(), type.plural(), type.kind());
+  }
+
   /** As {@code apiVersion} has it. */
   public String apiVersion() {
     return group.isEmpty() ? version : group + "/" + version;

@@ -1,5 +1,47 @@
 package dev.keelson.orchestrator.client;
 
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimTemplate;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.scheduling.v1.PriorityClass;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSINode;
+import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttributesClass;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -8,62 +50,48 @@ public final class ResourceTypes {
   private static final Set<ResourceType> NAMED = new HashSet<>();
   private static final Set<ResourceType> NEWER = new HashSet<>();
 
-  public static final ResourceType PODS = type("", "v1", "pods", "Pod");
-  public static final ResourceType NODES = type("", "v1", "nodes", "Node");
-  public static final ResourceType SERVICES = type("", "v1", "services", "Service");
-  public static final ResourceType ENDPOINTS = type("", "v1", "endpoints", "Endpoints");
-  public static final ResourceType NAMESPACES = type("", "v1", "namespaces", "Namespace");
-  public static final ResourceType SERVICE_ACCOUNTS = type("", "v1", "serviceaccounts", "ServiceAccount");
-  public static final ResourceType SECRETS = type("", "v1", "secrets", "Secret");
-  public static final ResourceType CONFIG_MAPS = type("", "v1", "configmaps", "ConfigMap");
-  public static final ResourceType EVENTS = type("", "v1", "events", "Event");
-  public static final ResourceType REPLICATION_CONTROLLERS =
-      type("", "v1", "replicationcontrollers", "ReplicationController");
-  public static final ResourceType RESOURCE_QUOTAS = type("", "v1", "resourcequotas", "ResourceQuota");
-  public static final ResourceType PERSISTENT_VOLUMES = type("", "v1", "persistentvolumes", "PersistentVolume");
-  public static final ResourceType PERSISTENT_VOLUME_CLAIMS =
-      type("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim");
-  public static final ResourceType REPLICA_SETS = type("apps", "v1", "replicasets", "ReplicaSet");
-  public static final ResourceType DEPLOYMENTS = type("apps", "v1", "deployments", "Deployment");
-  public static final ResourceType STATEFUL_SETS = type("apps", "v1", "statefulsets", "StatefulSet");
-  public static final ResourceType DAEMON_SETS = type("apps", "v1", "daemonsets", "DaemonSet");
-  public static final ResourceType CONTROLLER_REVISIONS =
-      type("apps", "v1", "controllerrevisions", "ControllerRevision");
-  public static final ResourceType JOBS = type("batch", "v1", "jobs", "Job");
-  public static final ResourceType CRON_JOBS = type("batch", "v1", "cronjobs", "CronJob");
-  public static final ResourceType HORIZONTAL_POD_AUTOSCALERS =
-      type("autoscaling", "v2", "horizontalpodautoscalers", "HorizontalPodAutoscaler");
-  public static final ResourceType POD_DISRUPTION_BUDGETS =
-      type("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget");
-  public static final ResourceType ENDPOINT_SLICES = type("discovery.k8s.io", "v1", "endpointslices", "EndpointSlice");
-  public static final ResourceType NETWORK_POLICIES =
-      type("networking.k8s.io", "v1", "networkpolicies", "NetworkPolicy");
-  public static final ResourceType LEASES = type("coordination.k8s.io", "v1", "leases", "Lease");
-  public static final ResourceType CERTIFICATE_SIGNING_REQUESTS =
-      type("certificates.k8s.io", "v1", "certificatesigningrequests", "CertificateSigningRequest");
-  public static final ResourceType CLUSTER_ROLES =
-      type("rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole");
-  public static final ResourceType CLUSTER_ROLE_BINDINGS =
-      type("rbac.authorization.k8s.io", "v1", "clusterrolebindings", "ClusterRoleBinding");
-  public static final ResourceType PRIORITY_CLASSES =
-      type("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass");
-  public static final ResourceType STORAGE_CLASSES = type("storage.k8s.io", "v1", "storageclasses", "StorageClass");
-  public static final ResourceType CSI_NODES = type("storage.k8s.io", "v1", "csinodes", "CSINode");
-  public static final ResourceType CSI_DRIVERS = type("storage.k8s.io", "v1", "csidrivers", "CSIDriver");
-  public static final ResourceType CSI_STORAGE_CAPACITIES =
-      type("storage.k8s.io", "v1", "csistoragecapacities", "CSIStorageCapacity");
-  public static final ResourceType VOLUME_ATTACHMENTS =
-      type("storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment");
+  public static final ResourceType PODS = type(Pod.TYPE);
+  public static final ResourceType NODES = type(Node.TYPE);
+  public static final ResourceType SERVICES = type(Service.TYPE);
+  public static final ResourceType ENDPOINTS = type(Endpoints.TYPE);
+  public static final ResourceType NAMESPACES = type(Namespace.TYPE);
+  public static final ResourceType SERVICE_ACCOUNTS = type(ServiceAccount.TYPE);
+  public static final ResourceType SECRETS = type(Secret.TYPE);
+  public static final ResourceType CONFIG_MAPS = type(ConfigMap.TYPE);
+  public static final ResourceType EVENTS = type(Event.TYPE);
+  public static final ResourceType REPLICATION_CONTROLLERS = type(ReplicationController.TYPE);
+  public static final ResourceType RESOURCE_QUOTAS = type(ResourceQuota.TYPE);
+  public static final ResourceType PERSISTENT_VOLUMES = type(PersistentVolume.TYPE);
+  public static final ResourceType PERSISTENT_VOLUME_CLAIMS = type(PersistentVolumeClaim.TYPE);
+  public static final ResourceType REPLICA_SETS = type(ReplicaSet.TYPE);
+  public static final ResourceType DEPLOYMENTS = type(Deployment.TYPE);
+  public static final ResourceType STATEFUL_SETS = type(StatefulSet.TYPE);
+  public static final ResourceType DAEMON_SETS = type(DaemonSet.TYPE);
+  public static final ResourceType CONTROLLER_REVISIONS = type(ControllerRevision.TYPE);
+  public static final ResourceType JOBS = type(Job.TYPE);
+  public static final ResourceType CRON_JOBS = type(CronJob.TYPE);
+  public static final ResourceType HORIZONTAL_POD_AUTOSCALERS = type(HorizontalPodAutoscaler.TYPE);
+  public static final ResourceType POD_DISRUPTION_BUDGETS = type(PodDisruptionBudget.TYPE);
+  public static final ResourceType ENDPOINT_SLICES = type(EndpointSlice.TYPE);
+  public static final ResourceType NETWORK_POLICIES = type(NetworkPolicy.TYPE);
+  public static final ResourceType LEASES = type(Lease.TYPE);
+  public static final ResourceType CERTIFICATE_SIGNING_REQUESTS = type(CertificateSigningRequest.TYPE);
+  public static final ResourceType CLUSTER_ROLES = type(ClusterRole.TYPE);
+  public static final ResourceType CLUSTER_ROLE_BINDINGS = type(ClusterRoleBinding.TYPE);
+  public static final ResourceType PRIORITY_CLASSES = type(PriorityClass.TYPE);
+  public static final ResourceType STORAGE_CLASSES = type(StorageClass.TYPE);
+  public static final ResourceType CSI_NODES = type(CSINode.TYPE);
+  public static final ResourceType CSI_DRIVERS = type(CSIDriver.TYPE);
+  public static final ResourceType CSI_STORAGE_CAPACITIES = type(CSIStorageCapacity.TYPE);
+  public static final ResourceType VOLUME_ATTACHMENTS = type(VolumeAttachment.TYPE);
 
-  public static final ResourceType SERVICE_CIDRS = newer("networking.k8s.io", "servicecidrs", "ServiceCIDR");
-  public static final ResourceType IP_ADDRESSES = newer("networking.k8s.io", "ipaddresses", "IPAddress");
-  public static final ResourceType VOLUME_ATTRIBUTES_CLASSES =
-      newer("storage.k8s.io", "volumeattributesclasses", "VolumeAttributesClass");
-  public static final ResourceType DEVICE_CLASSES = newer("resource.k8s.io", "deviceclasses", "DeviceClass");
-  public static final ResourceType RESOURCE_CLAIMS = newer("resource.k8s.io", "resourceclaims", "ResourceClaim");
-  public static final ResourceType RESOURCE_CLAIM_TEMPLATES =
-      newer("resource.k8s.io", "resourceclaimtemplates", "ResourceClaimTemplate");
-  public static final ResourceType RESOURCE_SLICES = newer("resource.k8s.io", "resourceslices", "ResourceSlice");
+  public static final ResourceType SERVICE_CIDRS = newer(ServiceCIDR.TYPE);
+  public static final ResourceType IP_ADDRESSES = newer(IPAddress.TYPE);
+  public static final ResourceType VOLUME_ATTRIBUTES_CLASSES = newer(VolumeAttributesClass.TYPE);
+  public static final ResourceType DEVICE_CLASSES = newer(DeviceClass.TYPE);
+  public static final ResourceType RESOURCE_CLAIMS = newer(ResourceClaim.TYPE);
+  public static final ResourceType RESOURCE_CLAIM_TEMPLATES = newer(ResourceClaimTemplate.TYPE);
+  public static final ResourceType RESOURCE_SLICES = newer(ResourceSlice.TYPE);
 
   /** Each of these. */
   public static final Set<ResourceType> ALL = Set.copyOf(NAMED);
@@ -75,14 +103,14 @@ public final class ResourceTypes {
     return NEWER.contains(type);
   }
 
-  private static ResourceType newer(String group, String plural, String kind) {
-    var type = type(group, "v1", plural, kind);
+  private static ResourceType newer(ObjectType<?> kind) {
+    var type = type(kind);
     NEWER.add(type);
     return type;
   }
 
-  private static ResourceType type(String group, String version, String plural, String kind) {
-    var type = new ResourceType(group, version, plural, kind);
+  private static ResourceType type(ObjectType<?> kind) {
+    var type = ResourceType.of(kind);
     NAMED.add(type);
     return type;
   }

@@ -7,7 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Transport.Answer;
 import dev.keelson.orchestrator.client.Transport.Request;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.meta.v1.ListMeta;
+import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.Trees;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
@@ -70,9 +71,10 @@ public final class RestClient implements ApiClient {
         trimming.accept(object);
         items.add(object);
       }
-      token = Metadata.text(page, "continue");
+      var metadata = ListMeta.of(page.path("metadata"));
+      token = metadata.continueValue();
       if (token.isEmpty()) {
-        return new ObjectPage(items, Metadata.resourceVersion(page));
+        return new ObjectPage(items, metadata.resourceVersion());
       }
       limit = Math.clamp(PAGE_BYTES * page.path("items").size() / answer.body().length, 1, PAGE_OBJECTS_MAX);
     }
@@ -124,7 +126,7 @@ public final class RestClient implements ApiClient {
 
   @Override
   public void delete(ResourceType type, ObjectKey key, Deletion deletion) {
-    send(new Request("DELETE", type.path(key), JSON_TYPE, bytes(deletion.body())));
+    send(new Request("DELETE", type.path(key), JSON_TYPE, bytes(deletion.body().json())));
   }
 
   @Override
@@ -156,7 +158,7 @@ public final class RestClient implements ApiClient {
   private static ObjectNode object(Answer answer) {
     var body = answer.document().map(AsParsed::copy).orElseGet(() -> parse(answer.status(), answer.body()));
     if (answer.status() >= 300) {
-      throw StatusReader.read(answer.status(), body);
+      throw StatusReader.read(answer.status(), Status.of(body));
     }
     return body;
   }
@@ -174,7 +176,7 @@ public final class RestClient implements ApiClient {
     if (status < 300) {
       throw new Unreachable("the server's response is not a JSON object", new IOException(text(body)));
     }
-    return JSON.createObjectNode().put("message", text(body).strip());
+    return Status.empty().setMessage(text(body).strip()).tree();
   }
 
   private static String text(byte[] body) {

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.meta.v1.Status;
+import dev.keelson.orchestrator.types.meta.v1.StatusDetails;
 import java.util.Arrays;
 
 /** Converts a Status from a response back to a refusal. */
@@ -17,10 +17,10 @@ final class StatusReader {
    *
    * @param code of the response, for a body that is no Status
    */
-  static Refusal read(int code, JsonNode body) {
-    int status = body.path("code").asInt(code);
-    var message = body.path("message").asText("the server responded with status " + code);
-    return new Refusal(reason(status, body.path("reason").asText("")), message, details(body.path("details")));
+  static Refusal read(int code, Status body) {
+    int status = body.code() == 0 ? code : body.code();
+    var message = body.hasMessage() ? body.message() : "the server responded with status " + code;
+    return new Refusal(reason(status, body.reason()), message, details(body.details()));
   }
 
   private static Reason reason(int code, String text) {
@@ -29,12 +29,9 @@ final class StatusReader {
         .orElse(Reason.UNKNOWN);
   }
 
-  private static Details details(JsonNode details) {
-    var causes = new ArrayList<Cause>();
-    details.path("causes").forEach(cause -> causes.add(new Cause(
-        cause.path("reason").asText(""), cause.path("message").asText(""), cause.path("field").asText(""))));
-    return new Details(details.path("name").asText(""), details.path("group").asText(""),
-        details.path("kind").asText(""), details.path("uid").asText(""), causes,
-        details.path("retryAfterSeconds").asInt(0));
+  private static Details details(StatusDetails details) {
+    var causes = details.causes().stream().map(each -> new Cause(each.reason(), each.message(), each.field())).toList();
+    return new Details(
+        details.name(), details.group(), details.kind(), details.uid(), causes, details.retryAfterSeconds());
   }
 }

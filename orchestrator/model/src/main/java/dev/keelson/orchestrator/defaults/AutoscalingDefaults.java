@@ -1,6 +1,11 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.autoscaling.v2.HPAScalingPolicy;
+import dev.keelson.orchestrator.types.autoscaling.v2.HPAScalingRules;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricSpec;
+import java.util.List;
 
 /** The defaults of horizontal pod autoscalers. */
 public final class AutoscalingDefaults {
@@ -9,45 +14,40 @@ public final class AutoscalingDefaults {
 
   private AutoscalingDefaults() {}
 
-  /** Version 1 knows CPU only. */
-  public static void v1(ObjectNode autoscaler) {
-    var spec = Fill.struct(autoscaler, "spec");
-    Fill.number(spec, "minReplicas", 1);
-    var annotations = autoscaler.path("metadata").path("annotations");
-    if (annotations.path("autoscaling.alpha.kubernetes.io/metrics").isMissingNode()) {
-      Fill.number(spec, "targetCPUUtilizationPercentage", CPU_PERCENT);
+  /** Version 1 knows CPU only. Its view has the same name as that of version 2. */
+  public static void v1(ApiObject autoscaler) {
+    var spec = dev.keelson.orchestrator.types.autoscaling.v1.HorizontalPodAutoscaler.of(autoscaler.json()).editSpec();
+    spec.setMinReplicasIfUnset(1);
+    if (!autoscaler.metadata().annotations().containsKey("autoscaling.alpha.kubernetes.io/metrics")) {
+      spec.setTargetCPUUtilizationPercentageIfUnset(CPU_PERCENT);
     }
   }
 
-  public static void v2(ObjectNode autoscaler) {
-    var spec = Fill.struct(autoscaler, "spec");
-    Fill.number(spec, "minReplicas", 1);
-    if (spec.path("metrics").isEmpty()) {
-      spec.putArray("metrics").addObject().put("type", "Resource").putObject("resource").put("name", "cpu")
-          .putObject("target").put("type", "Utilization").put("averageUtilization", CPU_PERCENT);
+  public static void v2(HorizontalPodAutoscaler autoscaler) {
+    var spec = autoscaler.editSpec();
+    spec.setMinReplicasIfUnset(1);
+    if (spec.metrics().isEmpty()) {
+      var cpu = MetricSpec.empty().setType("Resource");
+      cpu.editResource().setName("cpu").editTarget().setType("Utilization").setAverageUtilization(CPU_PERCENT);
+      spec.setMetrics(List.of(cpu));
     }
-    Fill.in(spec, "behavior", behavior -> {
-      up(Fill.struct(behavior, "scaleUp"));
-      down(Fill.struct(behavior, "scaleDown"));
-    });
-  }
-
-  private static void up(ObjectNode rules) {
-    Fill.number(rules, "stabilizationWindowSeconds", 0);
-    Fill.text(rules, "selectPolicy", "Max");
-    if (Fill.absent(rules, "policies")) {
-      var policies = rules.putArray("policies");
-      policies.addObject().put("type", "Pods").put("value", 4).put("periodSeconds", PERIOD_SECONDS);
-      policies.addObject().put("type", "Percent").put("value", 100).put("periodSeconds", PERIOD_SECONDS);
+    if (spec.hasBehavior()) {
+      var up = spec.behavior().editScaleUp();
+      up.setStabilizationWindowSecondsIfUnset(0);
+      rules(up, List.of(policy("Pods", 4), policy("Percent", 100)));
+      // How long to wait before fewer pods will do is left to the controller.
+      rules(spec.behavior().editScaleDown(), List.of(policy("Percent", 100)));
     }
   }
 
-  /** How long to wait before fewer pods will do is left to the controller. */
-  private static void down(ObjectNode rules) {
-    Fill.text(rules, "selectPolicy", "Max");
-    if (Fill.absent(rules, "policies")) {
-      rules.putArray("policies").addObject().put("type", "Percent").put("value", 100)
-          .put("periodSeconds", PERIOD_SECONDS);
+  private static void rules(HPAScalingRules rules, List<HPAScalingPolicy> policies) {
+    rules.setSelectPolicyIfUnset("Max");
+    if (!rules.hasPolicies()) {
+      rules.setPolicies(policies);
     }
+  }
+
+  private static HPAScalingPolicy policy(String type, int value) {
+    return HPAScalingPolicy.empty().setType(type).setValue(value).setPeriodSeconds(PERIOD_SECONDS);
   }
 }

@@ -1,6 +1,26 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.types.core.v1.PreemptionPolicy;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
+import dev.keelson.orchestrator.types.flowcontrol.v1.QueuingConfiguration;
+import dev.keelson.orchestrator.types.networking.v1.Ingress;
+import dev.keelson.orchestrator.types.networking.v1.IngressClass;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicyPort;
+import dev.keelson.orchestrator.types.networking.v1.PolicyType;
+import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.types.scheduling.v1.PriorityClass;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import java.util.List;
 import java.util.Locale;
 
 /** The defaults of kinds for network, storage, access, scheduling, flow control, and API extensions. */
@@ -9,112 +29,125 @@ public final class ClusterDefaults {
 
   private ClusterDefaults() {}
 
-  public static void endpointSlice(ObjectNode slice) {
-    Fill.each(slice, "ports", port -> {
-      Fill.textIfAbsent(port, "name", "");
-      Fill.textIfAbsent(port, "protocol", "TCP");
-    });
-  }
-
-  public static void networkPolicy(ObjectNode policy) {
-    var spec = Fill.struct(policy, "spec");
-    Fill.struct(spec, "podSelector");
-    for (var direction : new String[] {"ingress", "egress"}) {
-      Fill.each(spec, direction, rule ->
-          Fill.each(rule, "ports", port -> Fill.textIfAbsent(port, "protocol", "TCP")));
-    }
-    if (spec.path("policyTypes").isEmpty()) {
-      var types = spec.putArray("policyTypes").add("Ingress");
-      if (!spec.path("egress").isEmpty()) {
-        types.add("Egress");
+  public static void endpointSlice(EndpointSlice slice) {
+    for (var port : slice.ports()) {
+      if (!port.hasName()) {
+        port.setName("");
+      }
+      if (!port.hasProtocol()) {
+        port.setProtocol(Protocol.TCP);
       }
     }
   }
 
-  public static void ingressClass(ObjectNode ingressClass) {
-    Fill.in(ingressClass, "spec", spec ->
-        Fill.in(spec, "parameters", parameters -> Fill.textIfAbsent(parameters, "scope", "Cluster")));
-  }
-
-  public static void ingress(ObjectNode ingress) {
-    Fill.struct(Fill.struct(ingress, "status"), "loadBalancer");
-  }
-
-  public static void storageClass(ObjectNode storageClass) {
-    Fill.text(storageClass, "reclaimPolicy", "Delete");
-    Fill.text(storageClass, "volumeBindingMode", "Immediate");
-  }
-
-  public static void csiDriver(ObjectNode driver) {
-    var spec = Fill.struct(driver, "spec");
-    Fill.flag(spec, "attachRequired", true);
-    Fill.flag(spec, "podInfoOnMount", false);
-    Fill.flag(spec, "storageCapacity", false);
-    Fill.text(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
-    if (spec.path("volumeLifecycleModes").isEmpty()) {
-      spec.putArray("volumeLifecycleModes").add("Persistent");
+  public static void networkPolicy(NetworkPolicy policy) {
+    var spec = policy.editSpec();
+    spec.editPodSelector();
+    spec.ingress().forEach(rule -> rule.ports().forEach(ClusterDefaults::port));
+    spec.egress().forEach(rule -> rule.ports().forEach(ClusterDefaults::port));
+    if (spec.policyTypes().isEmpty()) {
+      spec.setPolicyTypes(
+          spec.egress().isEmpty() ? List.of(PolicyType.INGRESS) : List.of(PolicyType.INGRESS, PolicyType.EGRESS));
     }
-    Fill.flag(spec, "requiresRepublish", false);
-    Fill.flag(spec, "seLinuxMount", false);
   }
 
-  public static void binding(ObjectNode binding) {
-    Fill.in(binding, "roleRef", role -> Fill.text(role, "apiGroup", RBAC));
-    Fill.each(binding, "subjects", subject -> {
-      if (!subject.path("kind").asText().equals("ServiceAccount")) {
-        Fill.text(subject, "apiGroup", RBAC);
+  private static void port(NetworkPolicyPort port) {
+    if (!port.hasProtocol()) {
+      port.setProtocol(Protocol.TCP);
+    }
+  }
+
+  public static void ingressClass(IngressClass ingressClass) {
+    var parameters = ingressClass.spec().parameters();
+    if (parameters.isPresent() && !parameters.hasScope()) {
+      parameters.setScope("Cluster");
+    }
+  }
+
+  public static void ingress(Ingress ingress) {
+    ingress.editStatus().editLoadBalancer();
+  }
+
+  public static void storageClass(StorageClass storageClass) {
+    storageClass.setReclaimPolicyIfUnset(PersistentVolumeReclaimPolicy.DELETE);
+    storageClass.setVolumeBindingModeIfUnset(VolumeBindingMode.IMMEDIATE);
+  }
+
+  public static void csiDriver(CSIDriver driver) {
+    var spec = driver.editSpec();
+    spec.setAttachRequiredIfUnset(true);
+    spec.setPodInfoOnMountIfUnset(false);
+    spec.setStorageCapacityIfUnset(false);
+    spec.setFsGroupPolicyIfUnset("ReadWriteOnceWithFSType");
+    if (spec.volumeLifecycleModes().isEmpty()) {
+      spec.setVolumeLifecycleModes(List.of("Persistent"));
+    }
+    spec.setRequiresRepublishIfUnset(false);
+    spec.setSeLinuxMountIfUnset(false);
+  }
+
+  /** Also for a ClusterRoleBinding, which has the same fields. */
+  public static void binding(RoleBinding binding) {
+    if (binding.hasRoleRef()) {
+      binding.roleRef().setApiGroupIfUnset(RBAC);
+    }
+    for (var subject : binding.subjects()) {
+      if (!subject.kind().equals("ServiceAccount")) {
+        subject.setApiGroupIfUnset(RBAC);
       }
-    });
-  }
-
-  public static void priorityClass(ObjectNode priority) {
-    Fill.text(priority, "preemptionPolicy", "PreemptLowerPriority");
-  }
-
-  public static void runtimeClass(ObjectNode runtime) {
-    Fill.in(runtime, "overhead", overhead -> Fill.in(overhead, "podFixed", ResourceDefaults::amounts));
-  }
-
-  public static void flowSchema(ObjectNode schema) {
-    Fill.numberOverZero(Fill.struct(schema, "spec"), "matchingPrecedence", 1000);
-  }
-
-  public static void priorityLevel(ObjectNode level) {
-    var spec = Fill.struct(level, "spec");
-    Fill.in(spec, "limited", limited -> {
-      Fill.number(limited, "nominalConcurrencyShares", 30);
-      Fill.number(limited, "lendablePercent", 0);
-      Fill.in(limited, "limitResponse", response -> Fill.in(response, "queuing", queuing -> {
-        Fill.numberOverZero(queuing, "queues", 64);
-        Fill.numberOverZero(queuing, "handSize", 8);
-        Fill.numberOverZero(queuing, "queueLengthLimit", 50);
-      }));
-    });
-    if (spec.path("type").asText().equals("Exempt")) {
-      var exempt = Fill.struct(spec, "exempt");
-      Fill.number(exempt, "nominalConcurrencyShares", 0);
-      Fill.number(exempt, "lendablePercent", 0);
     }
   }
 
-  public static void apiService(ObjectNode service) {
-    Fill.in(service, "spec", spec -> Fill.in(spec, "service", reference -> Fill.number(reference, "port", 443)));
+  public static void priorityClass(PriorityClass priority) {
+    priority.setPreemptionPolicyIfUnset(PreemptionPolicy.PREEMPT_LOWER_PRIORITY);
   }
 
-  public static void definition(ObjectNode definition) {
-    var spec = Fill.struct(definition, "spec");
-    Fill.in(spec, "names", names -> {
-      var kind = names.path("kind").asText();
-      Fill.text(names, "singular", kind.toLowerCase(Locale.ROOT));
-      if (!kind.isEmpty()) {
-        Fill.text(names, "listKind", kind + "List");
-      }
-    });
-    if (!spec.hasNonNull("conversion")) {
-      spec.putObject("conversion").put("strategy", "None");
+  public static void runtimeClass(RuntimeClass runtime) {
+    ResourceDefaults.round(runtime.overhead().podFixed());
+  }
+
+  public static void flowSchema(FlowSchema schema) {
+    schema.editSpec().setMatchingPrecedenceIfUnset(1000);
+  }
+
+  public static void priorityLevel(PriorityLevelConfiguration level) {
+    var spec = level.editSpec();
+    if (spec.hasLimited()) {
+      var limited = spec.limited();
+      limited.setNominalConcurrencySharesIfUnset(30);
+      limited.setLendablePercentIfUnset(0);
+      limited.limitResponse().queuing().toOptional().ifPresent(ClusterDefaults::queuing);
     }
-    var conversion = Fill.struct(spec, "conversion");
-    Fill.in(conversion, "webhook", webhook -> Fill.in(webhook, "clientConfig", client ->
-        Fill.in(client, "service", service -> Fill.number(service, "port", 443))));
+    if (spec.type().equals("Exempt")) {
+      var exempt = spec.editExempt();
+      exempt.setNominalConcurrencySharesIfUnset(0);
+      exempt.setLendablePercentIfUnset(0);
+    }
+  }
+
+  private static void queuing(QueuingConfiguration queuing) {
+    queuing.setQueuesIfUnset(64);
+    queuing.setHandSizeIfUnset(8);
+    queuing.setQueueLengthLimitIfUnset(50);
+  }
+
+  public static void apiService(APIService api) {
+    api.spec().service().toOptional().ifPresent(service -> service.setPortIfUnset(443));
+  }
+
+  public static void definition(CustomResourceDefinition definition) {
+    var spec = definition.editSpec();
+    var names = spec.names();
+    if (names.isPresent()) {
+      names.setSingularIfUnset(names.kind().toLowerCase(Locale.ROOT));
+    }
+    if (!names.kind().isEmpty()) {
+      names.setListKindIfUnset(names.kind() + "List");
+    }
+    if (!spec.hasConversion()) {
+      spec.editConversion().setStrategy("None");
+    }
+    spec.conversion().webhook().clientConfig().service().toOptional()
+        .ifPresent(service -> service.setPortIfUnset(443));
   }
 }

@@ -1,49 +1,64 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.EnvVarSource;
+import dev.keelson.orchestrator.types.core.v1.HTTPGetAction;
+import dev.keelson.orchestrator.types.core.v1.ObjectFieldSelector;
+import dev.keelson.orchestrator.types.core.v1.Probe;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.PullPolicy;
+import dev.keelson.orchestrator.types.core.v1.ResourceFieldSelector;
+import dev.keelson.orchestrator.types.core.v1.TerminationMessagePolicy;
+import dev.keelson.orchestrator.types.core.v1.URIScheme;
 
 /** The defaults of containers, including init and ephemeral ones. */
 final class ContainerDefaults {
   private ContainerDefaults() {}
 
-  static void container(ObjectNode container) {
-    Fill.each(container, "ports", port -> Fill.text(port, "protocol", "TCP"));
-    Fill.each(container, "env", variable -> Fill.in(variable, "valueFrom", ContainerDefaults::reference));
-    Fill.in(container, "resources", ResourceDefaults::requirements);
-    Fill.struct(container, "resources");
-    for (var probe : List.of("livenessProbe", "readinessProbe", "startupProbe")) {
-      Fill.in(container, probe, ContainerDefaults::probe);
+  static void container(Container container) {
+    container.ports().forEach(port -> port.setProtocolIfUnset(Protocol.TCP));
+    container.env().forEach(variable -> variable.valueFrom().toOptional().ifPresent(ContainerDefaults::source));
+    ResourceDefaults.requirements(container.editResources());
+    container.livenessProbe().toOptional().ifPresent(ContainerDefaults::probe);
+    container.readinessProbe().toOptional().ifPresent(ContainerDefaults::probe);
+    container.startupProbe().toOptional().ifPresent(ContainerDefaults::probe);
+    container.lifecycle().postStart().httpGet().toOptional().ifPresent(ContainerDefaults::httpGet);
+    container.lifecycle().preStop().httpGet().toOptional().ifPresent(ContainerDefaults::httpGet);
+    container.setTerminationMessagePathIfUnset("/dev/termination-log");
+    container.setTerminationMessagePolicyIfUnset(TerminationMessagePolicy.FILE);
+    if (container.imagePullPolicy() == PullPolicy.UNSET) {
+      container.setImagePullPolicy(ImageName.pullPolicy(container.image()));
     }
-    Fill.in(container, "lifecycle", lifecycle -> {
-      Fill.in(lifecycle, "postStart", ContainerDefaults::handler);
-      Fill.in(lifecycle, "preStop", ContainerDefaults::handler);
-    });
-    Fill.text(container, "terminationMessagePath", "/dev/termination-log");
-    Fill.text(container, "terminationMessagePolicy", "File");
-    Fill.text(container, "imagePullPolicy", ImageName.pullPolicy(container.path("image").asText()));
+  }
+
+  private static void source(EnvVarSource source) {
+    references(source.fieldRef(), source.resourceFieldRef());
+    source.fileKeyRef().toOptional().ifPresent(file -> file.setOptionalIfUnset(false));
   }
 
   /** To a field of the pod or to a resource of a container; in variables and in volumes. */
-  static void reference(ObjectNode source) {
-    Fill.in(source, "fieldRef", field -> Fill.text(field, "apiVersion", "v1"));
-    Fill.in(source, "resourceFieldRef", resource -> Fill.text(resource, "divisor", "0"));
-    Fill.in(source, "fileKeyRef", file -> Fill.flag(file, "optional", false));
+  static void references(ObjectFieldSelector field, ResourceFieldSelector resource) {
+    if (field.isPresent()) {
+      field.setApiVersionIfUnset("v1");
+    }
+    if (resource.isPresent() && resource.divisorText().isEmpty()) {
+      resource.setDivisorText("0");
+    }
   }
 
-  private static void probe(ObjectNode probe) {
-    handler(probe);
-    Fill.numberOverZero(probe, "timeoutSeconds", 1);
-    Fill.numberOverZero(probe, "periodSeconds", 10);
-    Fill.numberOverZero(probe, "successThreshold", 1);
-    Fill.numberOverZero(probe, "failureThreshold", 3);
+  private static void probe(Probe probe) {
+    probe.httpGet().toOptional().ifPresent(ContainerDefaults::httpGet);
+    if (probe.hasGrpc() && !probe.grpc().hasService()) {
+      probe.grpc().setService("");
+    }
+    probe.setTimeoutSecondsIfUnset(1);
+    probe.setPeriodSecondsIfUnset(10);
+    probe.setSuccessThresholdIfUnset(1);
+    probe.setFailureThresholdIfUnset(3);
   }
 
-  private static void handler(ObjectNode handler) {
-    Fill.in(handler, "httpGet", get -> {
-      Fill.text(get, "path", "/");
-      Fill.text(get, "scheme", "HTTP");
-    });
-    Fill.in(handler, "grpc", grpc -> Fill.textIfAbsent(grpc, "service", ""));
+  private static void httpGet(HTTPGetAction get) {
+    get.setPathIfUnset("/");
+    get.setSchemeIfUnset(URIScheme.HTTP);
   }
 }

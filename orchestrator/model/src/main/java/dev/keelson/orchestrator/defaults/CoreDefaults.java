@@ -1,95 +1,97 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.LimitRange;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.NamespacePhase;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeSpec;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 
 /** The defaults of the core group. */
 public final class CoreDefaults {
   private CoreDefaults() {}
 
-  public static void replicationController(ObjectNode controller) {
-    var spec = Fill.struct(controller, "spec");
-    Fill.number(spec, "replicas", 1);
-    PodDefaults.template(spec, "template");
-    if (spec.path("template").path("metadata").path("labels") instanceof ObjectNode labels && !labels.isEmpty()) {
-      if (spec.path("selector").isEmpty()) {
-        spec.set("selector", labels.deepCopy());
+  public static void replicationController(ReplicationController controller) {
+    var spec = controller.editSpec();
+    spec.setReplicasIfUnset(1);
+    PodDefaults.template(spec.template());
+    var labels = spec.template().metadata().labels();
+    if (!labels.isEmpty()) {
+      if (spec.selector().isEmpty()) {
+        spec.setSelector(labels);
       }
-      var metadata = Fill.struct(controller, "metadata");
-      if (metadata.path("labels").isEmpty()) {
-        metadata.set("labels", labels.deepCopy());
+      if (controller.metadata().labels().isEmpty()) {
+        controller.editMetadata().setLabels(labels);
       }
     }
   }
 
-  public static void endpoints(ObjectNode endpoints) {
-    Fill.each(endpoints, "subsets", subset ->
-        Fill.each(subset, "ports", port -> Fill.text(port, "protocol", "TCP")));
+  public static void endpoints(Endpoints endpoints) {
+    for (var subset : endpoints.subsets()) {
+      subset.ports().forEach(port -> port.setProtocolIfUnset(Protocol.TCP));
+    }
   }
 
   /** Text can be given unencoded; it is never given back so. */
-  public static void secret(ObjectNode secret) {
-    Fill.text(secret, "type", "Opaque");
-    Fill.in(secret, "stringData", texts -> {
-      var data = Fill.struct(secret, "data");
-      texts.properties().forEach(text -> data.put(text.getKey(), Base64.getEncoder()
-          .encodeToString(text.getValue().asText().getBytes(StandardCharsets.UTF_8))));
-    });
-    secret.remove("stringData");
+  public static void secret(Secret secret) {
+    secret.setTypeIfUnset("Opaque");
+    if (secret.hasStringData()) {
+      var data = secret.editData().texts(); // the value that is replaced need not be decoded
+      secret.stringData().forEach((key, text) ->
+          data.put(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+    }
+    secret.removeStringData();
   }
 
-  public static void namespace(ObjectNode namespace) {
-    var metadata = Fill.struct(namespace, "metadata");
-    var name = metadata.path("name").asText();
-    if (!name.isEmpty()) {
-      Fill.struct(metadata, "labels").put("kubernetes.io/metadata.name", name);
+  public static void namespace(Namespace namespace) {
+    var metadata = namespace.editMetadata();
+    if (!metadata.name().isEmpty()) {
+      metadata.editLabels().put("kubernetes.io/metadata.name", metadata.name());
     }
-    Fill.text(Fill.struct(namespace, "status"), "phase", "Active");
+    namespace.editStatus().setPhaseIfUnset(NamespacePhase.ACTIVE);
   }
 
   /** The older field is the first of the newer one's; where they differ, it is the one that counts. */
-  private static void networks(ObjectNode spec) {
-    var older = spec.path("podCIDR").asText("");
-    var first = spec.path("podCIDRs").path(0).asText("");
+  private static void networks(NodeSpec spec) {
+    var older = spec.podCIDR();
+    var first = spec.podCIDRs().isEmpty() ? "" : spec.podCIDRs().getFirst();
     if (older.isEmpty() && !first.isEmpty()) {
-      spec.put("podCIDR", first);
+      spec.setPodCIDR(first);
     } else if (!older.equals(first)) {
-      spec.putArray("podCIDRs").add(older);
+      spec.setPodCIDRs(List.of(older));
     }
   }
 
-  public static void node(ObjectNode node) {
-    Fill.in(node, "spec", CoreDefaults::networks);
-    Fill.in(node, "status", status -> {
-      Fill.in(status, "capacity", ResourceDefaults::amounts);
-      Fill.in(status, "allocatable", ResourceDefaults::amounts);
-      Fill.in(status, "capacity", capacity -> Fill.value(status, "allocatable", capacity));
-    });
-  }
-
-  public static void limitRange(ObjectNode range) {
-    Fill.in(range, "spec", spec -> Fill.each(spec, "limits", CoreDefaults::limit));
-  }
-
-  private static void limit(ObjectNode limit) {
-    for (var field : new String[] {"max", "min", "default", "defaultRequest", "maxLimitRequestRatio"}) {
-      Fill.in(limit, field, ResourceDefaults::amounts);
-    }
-    if (limit.path("type").asText().equals("Container")) {
-      var initial = Fill.struct(limit, "default");
-      Fill.entries(initial, limit.path("max"));
-      var request = Fill.struct(limit, "defaultRequest");
-      Fill.entries(request, initial);
-      Fill.entries(request, limit.path("min"));
+  public static void node(Node node) {
+    networks(node.spec());
+    var status = node.status();
+    ResourceDefaults.round(status.capacity());
+    ResourceDefaults.round(status.allocatable());
+    if (status.hasCapacity() && !status.hasAllocatable()) {
+      status.setAllocatable(status.capacity());
     }
   }
 
-  public static void quota(ObjectNode quota) {
-    Fill.in(quota, "spec", spec -> Fill.in(spec, "hard", ResourceDefaults::amounts));
-    Fill.in(quota, "status", status -> {
-      Fill.in(status, "hard", ResourceDefaults::amounts);
-      Fill.in(status, "used", ResourceDefaults::amounts);
-    });
+  public static void limitRange(LimitRange range) {
+    for (var limit : range.spec().limits()) {
+      List.of(limit.max(), limit.min(), limit.defaultValue(), limit.defaultRequest(), limit.maxLimitRequestRatio())
+          .forEach(ResourceDefaults::round);
+      if (limit.type().equals("Container")) {
+        ResourceDefaults.addMissing(limit.editDefault(), limit.max());
+        ResourceDefaults.addMissing(limit.editDefaultRequest(), limit.defaultValue());
+        ResourceDefaults.addMissing(limit.editDefaultRequest(), limit.min());
+      }
+    }
+  }
+
+  public static void quota(ResourceQuota quota) {
+    List.of(quota.spec().hard(), quota.status().hard(), quota.status().used()).forEach(ResourceDefaults::round);
   }
 }

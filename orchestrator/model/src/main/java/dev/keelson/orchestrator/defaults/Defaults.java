@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.defaults;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import java.util.function.Consumer;
 
 /** Sets the defaults of an object. */
 @FunctionalInterface
@@ -13,10 +16,14 @@ public interface Defaults {
 
   void apply(ObjectNode object);
 
+  static <T extends ApiObject> Defaults of(ObjectType<T> type, Consumer<T> defaults) {
+    return object -> defaults.accept(type.view(object));
+  }
+
   static Defaults withStatus(Defaults defaults) {
     return object -> {
       defaults.apply(object);
-      Fill.struct(object, "status");
+      object.withObjectProperty("status");
     };
   }
 }

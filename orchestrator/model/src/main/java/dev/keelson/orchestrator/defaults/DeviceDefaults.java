@@ -1,41 +1,49 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.resource.v1.DeviceAllocationMode;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.DeviceToleration;
+import dev.keelson.orchestrator.types.resource.v1.DeviceTolerationOperator;
+import dev.keelson.orchestrator.types.resource.v1.ExactDeviceRequest;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimSpec;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimTemplate;
+import java.util.List;
 
 /** The defaults of the kinds of dynamic resource allocation. */
 public final class DeviceDefaults {
   private DeviceDefaults() {}
 
-  public static void deviceClass(ObjectNode deviceClass) {
-    Fill.struct(deviceClass, "spec");
+  public static void deviceClass(DeviceClass deviceClass) {
+    deviceClass.editSpec();
   }
 
-  public static void claim(ObjectNode claim) {
-    spec(claim);
-    Fill.in(Fill.struct(claim, "status"), "allocation", allocation ->
-        Fill.each(allocation.path("devices"), "results", DeviceDefaults::tolerations));
+  public static void claim(ResourceClaim claim) {
+    spec(claim.editSpec());
+    claim.editStatus().allocation().devices().results().forEach(result -> tolerations(result.tolerations()));
   }
 
-  public static void template(ObjectNode template) {
-    spec(Fill.struct(template, "spec"));
+  public static void template(ResourceClaimTemplate template) {
+    spec(template.editSpec().editSpec());
   }
 
-  private static void spec(ObjectNode owner) {
-    Fill.each(Fill.struct(Fill.struct(owner, "spec"), "devices"), "requests", request -> {
-      Fill.in(request, "exactly", DeviceDefaults::request);
-      Fill.each(request, "firstAvailable", DeviceDefaults::request);
-    });
-  }
-
-  private static void request(ObjectNode request) {
-    Fill.text(request, "allocationMode", "ExactCount");
-    if (request.path("allocationMode").asText().equals("ExactCount")) {
-      Fill.numberOverZero(request, "count", 1);
+  private static void spec(ResourceClaimSpec spec) {
+    for (var request : spec.editDevices().requests()) {
+      request.exactly().toOptional().ifPresent(DeviceDefaults::request);
+      request.firstAvailable().forEach(each -> request(ExactDeviceRequest.of(each.json())));
     }
-    tolerations(request);
   }
 
-  private static void tolerations(ObjectNode owner) {
-    Fill.each(owner, "tolerations", toleration -> Fill.text(toleration, "operator", "Equal"));
+  /** A subrequest has these fields too. */
+  private static void request(ExactDeviceRequest request) {
+    request.setAllocationModeIfUnset(DeviceAllocationMode.EXACT_COUNT);
+    if (request.allocationMode() == DeviceAllocationMode.EXACT_COUNT) {
+      request.setCountIfUnset(1);
+    }
+    tolerations(request.tolerations());
+  }
+
+  private static void tolerations(List<DeviceToleration> tolerations) {
+    tolerations.forEach(toleration -> toleration.setOperatorIfUnset(DeviceTolerationOperator.EQUAL));
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.defaults;
 
+import dev.keelson.orchestrator.types.core.v1.PullPolicy;
 import java.util.regex.Pattern;
 
 /** A container image's name: {@code [HOST[:PORT]/]PATH[:TAG][@DIGEST]}. */
@@ -28,7 +29,7 @@ final class ImageName {
     return completed.length() <= NAME_CHARACTERS_MAX && NAME.matcher(name).matches();
   }
 
-  static String pullPolicy(String image) {
-    return isLatest(image) ? "Always" : "IfNotPresent";
+  static PullPolicy pullPolicy(String image) {
+    return isLatest(image) ? PullPolicy.ALWAYS : PullPolicy.IF_NOT_PRESENT;
   }
 }

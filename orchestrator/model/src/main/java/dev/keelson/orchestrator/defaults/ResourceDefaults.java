@@ -1,9 +1,10 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Memo;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.view.MapView;
 import java.math.RoundingMode;
 
 /** The defaults of resource requests, which are rounded to thousandths. */
@@ -13,15 +14,20 @@ final class ResourceDefaults {
 
   private ResourceDefaults() {}
 
-  static void requirements(ObjectNode resources) {
-    Fill.in(resources, "limits", ResourceDefaults::amounts);
-    Fill.in(resources, "requests", ResourceDefaults::amounts);
+  static void requirements(ResourceRequirements resources) {
+    round(resources.limits());
+    round(resources.requests());
   }
 
-  static void amounts(ObjectNode amounts) {
-    for (var amount : amounts.properties()) {
-      amounts.put(amount.getKey(), ROUNDED.of(amount.getValue().asText()));
+  static void round(MapView<Quantity> amounts) {
+    if (!amounts.isEmpty()) {
+      var texts = amounts.texts();
+      texts.forEach((name, text) -> texts.put(name, ROUNDED.of(text)));
     }
+  }
+
+  static void addMissing(MapView<Quantity> amounts, MapView<Quantity> defaults) {
+    defaults.texts().forEach(amounts.texts()::putIfAbsent);
   }
 
   /** What is no amount has been refused when the object was read. */

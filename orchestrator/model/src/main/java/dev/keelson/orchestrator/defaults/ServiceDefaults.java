@@ -1,6 +1,15 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceAffinity;
+import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServiceInternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.value.IntOrString;
 import java.util.Set;
 
 /** The defaults of services. Addresses, address families and node ports are allocated elsewhere. */
@@ -8,52 +17,47 @@ public final class ServiceDefaults {
   /** Three hours. */
   private static final int AFFINITY_SECONDS = 10_800;
 
-  private static final Set<String> ON_NODES = Set.of("NodePort", "LoadBalancer");
+  private static final Set<ServiceType> ON_NODES = Set.of(ServiceType.NODE_PORT, ServiceType.LOAD_BALANCER);
 
   private ServiceDefaults() {}
 
-  public static void service(ObjectNode service) {
-    var spec = Fill.struct(service, "spec");
+  public static void service(Service service) {
+    var spec = service.editSpec();
     affinity(spec);
-    Fill.text(spec, "type", "ClusterIP");
-    Fill.each(spec, "ports", ServiceDefaults::port);
-    var type = spec.path("type").asText();
-    if (ON_NODES.contains(type) || (type.equals("ClusterIP") && !spec.path("externalIPs").isEmpty())) {
-      Fill.text(spec, "externalTrafficPolicy", "Cluster");
+    spec.setTypeIfUnset(ServiceType.CLUSTER_IP);
+    spec.ports().forEach(ServiceDefaults::port);
+    var type = spec.type();
+    boolean isExternal = ON_NODES.contains(type) || (type == ServiceType.CLUSTER_IP && !spec.externalIPs().isEmpty());
+    if (isExternal) {
+      spec.setExternalTrafficPolicyIfUnset(ServiceExternalTrafficPolicy.CLUSTER);
     }
-    if (!type.equals("ExternalName")) {
-      Fill.text(spec, "internalTrafficPolicy", "Cluster");
+    if (type != ServiceType.EXTERNAL_NAME) {
+      spec.setInternalTrafficPolicyIfUnset(ServiceInternalTrafficPolicy.CLUSTER);
     }
-    var balancer = Fill.struct(Fill.struct(service, "status"), "loadBalancer");
-    if (type.equals("LoadBalancer")) {
-      Fill.flag(spec, "allocateLoadBalancerNodePorts", true);
-      Fill.each(balancer, "ingress", ServiceDefaults::ingress);
-    }
-  }
-
-  private static void affinity(ObjectNode spec) {
-    Fill.text(spec, "sessionAffinity", "None");
-    switch (spec.path("sessionAffinity").asText()) {
-      case "None" -> spec.remove("sessionAffinityConfig");
-      case "ClientIP" ->
-          Fill.number(Fill.struct(Fill.struct(spec, "sessionAffinityConfig"), "clientIP"), "timeoutSeconds",
-              AFFINITY_SECONDS);
-      default -> { }
+    var balancer = service.editStatus().editLoadBalancer();
+    if (type == ServiceType.LOAD_BALANCER) {
+      spec.setAllocateLoadBalancerNodePortsIfUnset(true);
+      balancer.ingress().forEach(ServiceDefaults::ingress);
     }
   }
 
-  private static void port(ObjectNode port) {
-    Fill.text(port, "protocol", "TCP");
-    var target = port.path("targetPort");
-    var none = target.isNumber() ? target.asLong() == 0 : target.asText().isEmpty() || target.isNull();
-    if (none) {
-      port.put("targetPort", port.path("port").asInt());
+  private static void affinity(ServiceSpec spec) {
+    spec.setSessionAffinityIfUnset(ServiceAffinity.NONE);
+    switch (spec.sessionAffinity()) {
+      case NONE -> spec.removeSessionAffinityConfig();
+      case CLIENT_IP -> spec.editSessionAffinityConfig().editClientIP().setTimeoutSecondsIfUnset(AFFINITY_SECONDS);
+      case UNSET, UNRECOGNIZED -> { }
     }
   }
 
-  private static void ingress(ObjectNode ingress) {
-    if (!ingress.path("ip").asText().isEmpty()) {
-      Fill.text(ingress, "ipMode", "VIP");
+  private static void port(ServicePort port) {
+    port.setProtocolIfUnset(Protocol.TCP);
+    port.setTargetPortIfUnset(IntOrString.of(port.port()));
+  }
+
+  private static void ingress(LoadBalancerIngress ingress) {
+    if (!ingress.ip().isEmpty()) {
+      ingress.setIpModeIfUnset("VIP");
     }
   }
 }

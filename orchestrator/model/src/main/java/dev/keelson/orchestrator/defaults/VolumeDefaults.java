@@ -1,7 +1,21 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.AzureDataDiskCachingMode;
+import dev.keelson.orchestrator.types.core.v1.AzureDataDiskKind;
+import dev.keelson.orchestrator.types.core.v1.AzureDiskVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimSpec;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.types.core.v1.RBDVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.ScaleIOVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
+import dev.keelson.orchestrator.types.core.v1.VolumeSource;
 
 /** The defaults of volumes and claims. */
 public final class VolumeDefaults {
@@ -12,67 +26,87 @@ public final class VolumeDefaults {
 
   private VolumeDefaults() {}
 
-  static void volume(ObjectNode volume) {
-    if (volume.properties().stream().allMatch(field -> field.getKey().equals("name") || field.getValue().isNull())) {
-      volume.putObject("emptyDir");
+  static void volume(Volume volume) {
+    if (volume.json().propertyStream()
+        .allMatch(field -> field.getKey().equals(Volume.NAME_FIELD) || field.getValue().isNull())) {
+      volume.editEmptyDir();
     }
-    sources(volume);
-    for (var files : List.of("secret", "configMap", "downwardAPI", "projected")) {
-      Fill.in(volume, files, source -> Fill.number(source, "defaultMode", FILE_MODE));
-    }
-    Fill.in(volume, "downwardAPI", source -> Fill.each(source, "items", ContainerDefaults::reference));
-    Fill.in(volume, "projected", projected -> Fill.each(projected, "sources", VolumeDefaults::projection));
-    Fill.in(volume, "ephemeral", ephemeral ->
-        Fill.in(ephemeral, "volumeClaimTemplate", template -> claimSpec(Fill.struct(template, "spec"))));
-    Fill.in(volume, "image", image ->
-        Fill.text(image, "pullPolicy", ImageName.pullPolicy(image.path("reference").asText())));
+    sources(volume.asVolumeSource());
+    volume.secret().toOptional().ifPresent(files -> files.setDefaultModeIfUnset(FILE_MODE));
+    volume.configMap().toOptional().ifPresent(files -> files.setDefaultModeIfUnset(FILE_MODE));
+    volume.downwardAPI().toOptional().ifPresent(files -> files.setDefaultModeIfUnset(FILE_MODE));
+    volume.projected().toOptional().ifPresent(files -> files.setDefaultModeIfUnset(FILE_MODE));
+    volume.downwardAPI().items().forEach(VolumeDefaults::file);
+    volume.projected().sources().forEach(VolumeDefaults::projection);
+    volume.ephemeral().volumeClaimTemplate().toOptional().ifPresent(template -> claimSpec(template.editSpec()));
+    volume.image().toOptional().ifPresent(image -> image.setPullPolicyIfUnset(ImageName.pullPolicy(image.reference())));
   }
 
-  private static void projection(ObjectNode source) {
-    Fill.in(source, "serviceAccountToken", token -> Fill.number(token, "expirationSeconds", TOKEN_SECONDS));
-    Fill.in(source, "downwardAPI", files -> Fill.each(files, "items", ContainerDefaults::reference));
+  private static void projection(VolumeProjection source) {
+    source.serviceAccountToken().toOptional().ifPresent(token -> token.setExpirationSecondsIfUnset(TOKEN_SECONDS));
+    source.downwardAPI().items().forEach(VolumeDefaults::file);
+  }
+
+  private static void file(DownwardAPIVolumeFile file) {
+    ContainerDefaults.references(file.fieldRef(), file.resourceFieldRef());
   }
 
   /** Those that pods and persistent volumes share. */
-  private static void sources(ObjectNode owner) {
-    Fill.in(owner, "hostPath", path -> Fill.textIfAbsent(path, "type", ""));
-    Fill.in(owner, "iscsi", disk -> Fill.text(disk, "iscsiInterface", "default"));
-    Fill.in(owner, "rbd", disk -> {
-      Fill.text(disk, "pool", "rbd");
-      Fill.text(disk, "user", "admin");
-      Fill.text(disk, "keyring", "/etc/ceph/keyring");
-    });
-    Fill.in(owner, "azureDisk", disk -> {
-      Fill.textIfAbsent(disk, "cachingMode", "ReadWrite");
-      Fill.textIfAbsent(disk, "fsType", "ext4");
-      Fill.flag(disk, "readOnly", false);
-      Fill.textIfAbsent(disk, "kind", "Shared");
-    });
-    Fill.in(owner, "scaleIO", disk -> {
-      Fill.text(disk, "storageMode", "ThinProvisioned");
-      Fill.text(disk, "fsType", "xfs");
-    });
+  private static void sources(VolumeSource source) {
+    if (source.hasHostPath() && !source.hostPath().hasType()) {
+      source.hostPath().setTypeText("");
+    }
+    source.iscsi().toOptional().ifPresent(disk -> disk.setIscsiInterfaceIfUnset("default"));
+    source.rbd().toOptional().ifPresent(VolumeDefaults::rbd);
+    source.azureDisk().toOptional().ifPresent(VolumeDefaults::azureDisk);
+    source.scaleIO().toOptional().ifPresent(VolumeDefaults::scaleIo);
   }
 
-  public static void persistentVolume(ObjectNode volume) {
-    var spec = Fill.struct(volume, "spec");
-    sources(spec);
-    Fill.in(spec, "capacity", ResourceDefaults::amounts);
-    Fill.text(spec, "persistentVolumeReclaimPolicy", "Retain");
-    Fill.text(spec, "volumeMode", "Filesystem");
-    Fill.text(Fill.struct(volume, "status"), "phase", "Pending");
+  private static void rbd(RBDVolumeSource disk) {
+    disk.setPoolIfUnset("rbd");
+    disk.setUserIfUnset("admin");
+    disk.setKeyringIfUnset("/etc/ceph/keyring");
   }
 
-  public static void claim(ObjectNode claim) {
-    claimSpec(Fill.struct(claim, "spec"));
-    var status = Fill.struct(claim, "status");
-    Fill.text(status, "phase", "Pending");
-    Fill.in(status, "capacity", ResourceDefaults::amounts);
-    Fill.in(status, "allocatedResources", ResourceDefaults::amounts);
+  private static void azureDisk(AzureDiskVolumeSource disk) {
+    if (!disk.hasCachingMode()) {
+      disk.setCachingMode(AzureDataDiskCachingMode.READ_WRITE);
+    }
+    if (!disk.hasFsType()) {
+      disk.setFsType("ext4");
+    }
+    disk.setReadOnlyIfUnset(false);
+    if (!disk.hasKind()) {
+      disk.setKind(AzureDataDiskKind.SHARED);
+    }
   }
 
-  private static void claimSpec(ObjectNode spec) {
-    ResourceDefaults.requirements(Fill.struct(spec, "resources"));
-    Fill.text(spec, "volumeMode", "Filesystem");
+  private static void scaleIo(ScaleIOVolumeSource disk) {
+    disk.setStorageModeIfUnset("ThinProvisioned");
+    disk.setFsTypeIfUnset("xfs");
+  }
+
+  public static void persistentVolume(PersistentVolume volume) {
+    var spec = volume.editSpec();
+    sources(VolumeSource.of(spec.json()));
+    ResourceDefaults.round(spec.capacity());
+    spec.setPersistentVolumeReclaimPolicyIfUnset(PersistentVolumeReclaimPolicy.RETAIN);
+    spec.setVolumeModeIfUnset(PersistentVolumeMode.FILESYSTEM);
+    volume.editStatus().setPhaseIfUnset(PersistentVolumePhase.PENDING);
+  }
+
+  public static void claim(PersistentVolumeClaim claim) {
+    claimSpec(claim.editSpec());
+    var status = claim.editStatus();
+    status.setPhaseIfUnset(PersistentVolumeClaimPhase.PENDING);
+    ResourceDefaults.round(status.capacity());
+    ResourceDefaults.round(status.allocatedResources());
+  }
+
+  private static void claimSpec(PersistentVolumeClaimSpec spec) {
+    var resources = spec.editResources();
+    ResourceDefaults.round(resources.limits());
+    ResourceDefaults.round(resources.requests());
+    spec.setVolumeModeIfUnset(PersistentVolumeMode.FILESYSTEM);
   }
 }

@@ -1,9 +1,20 @@
 package dev.keelson.orchestrator.defaults;
 
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSetUpdateStrategyType;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStrategyType;
+import dev.keelson.orchestrator.types.apps.v1.PodManagementPolicyType;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSetUpdateStrategyType;
+import dev.keelson.orchestrator.types.batch.v1.CompletionMode;
+import dev.keelson.orchestrator.types.batch.v1.ConcurrencyPolicy;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.batch.v1.JobSpec;
+import dev.keelson.orchestrator.types.batch.v1.PodReplacementPolicy;
+import dev.keelson.orchestrator.value.IntOrString;
 
 /** The defaults of apps/v1 and batch/v1. */
 public final class WorkloadDefaults {
@@ -12,102 +23,102 @@ public final class WorkloadDefaults {
 
   private WorkloadDefaults() {}
 
-  public static void deployment(ObjectNode deployment) {
-    var spec = Fill.struct(deployment, "spec");
-    PodDefaults.template(spec, "template");
-    Fill.number(spec, "replicas", 1);
-    var strategy = Fill.struct(spec, "strategy");
-    Fill.text(strategy, "type", "RollingUpdate");
-    if (strategy.path("type").asText().equals("RollingUpdate")) {
-      var rolling = Fill.struct(strategy, "rollingUpdate");
-      Fill.value(rolling, "maxUnavailable", TextNode.valueOf("25%"));
-      Fill.value(rolling, "maxSurge", TextNode.valueOf("25%"));
+  public static void deployment(Deployment deployment) {
+    var spec = deployment.editSpec();
+    PodDefaults.template(spec.template());
+    spec.setReplicasIfUnset(1);
+    var strategy = spec.editStrategy();
+    strategy.setTypeIfUnset(DeploymentStrategyType.ROLLING_UPDATE);
+    if (strategy.type() == DeploymentStrategyType.ROLLING_UPDATE) {
+      var rolling = strategy.editRollingUpdate();
+      rolling.setMaxUnavailableIfUnset(IntOrString.of("25%"));
+      rolling.setMaxSurgeIfUnset(IntOrString.of("25%"));
     }
-    Fill.number(spec, "revisionHistoryLimit", HISTORY);
-    Fill.number(spec, "progressDeadlineSeconds", 600);
+    spec.setRevisionHistoryLimitIfUnset(HISTORY);
+    spec.setProgressDeadlineSecondsIfUnset(600);
   }
 
-  public static void replicaSet(ObjectNode set) {
-    var spec = Fill.struct(set, "spec");
-    PodDefaults.template(spec, "template");
-    Fill.number(spec, "replicas", 1);
+  public static void replicaSet(ReplicaSet set) {
+    var spec = set.editSpec();
+    PodDefaults.template(spec.template());
+    spec.setReplicasIfUnset(1);
   }
 
-  public static void statefulSet(ObjectNode set) {
-    var spec = Fill.struct(set, "spec");
-    PodDefaults.template(spec, "template");
-    Fill.each(spec, "volumeClaimTemplates", claim -> {
-      Fill.text(claim, "kind", "PersistentVolumeClaim");
-      Fill.text(claim, "apiVersion", "v1");
+  public static void statefulSet(StatefulSet set) {
+    var spec = set.editSpec();
+    PodDefaults.template(spec.template());
+    for (var claim : spec.volumeClaimTemplates()) {
+      claim.setKindIfUnset("PersistentVolumeClaim");
+      claim.setApiVersionIfUnset("v1");
       VolumeDefaults.claim(claim);
-    });
-    Fill.text(spec, "podManagementPolicy", "OrderedReady");
-    var strategy = Fill.struct(spec, "updateStrategy");
-    if (strategy.path("type").asText().isEmpty()) {
-      strategy.put("type", "RollingUpdate");
-      Fill.struct(strategy, "rollingUpdate");
     }
-    if (strategy.path("type").asText().equals("RollingUpdate")) {
-      Fill.in(strategy, "rollingUpdate", rolling -> Fill.number(rolling, "partition", 0));
+    spec.setPodManagementPolicyIfUnset(PodManagementPolicyType.ORDERED_READY);
+    var strategy = spec.editUpdateStrategy();
+    if (strategy.type() == StatefulSetUpdateStrategyType.UNSET) {
+      strategy.setType(StatefulSetUpdateStrategyType.ROLLING_UPDATE).editRollingUpdate();
     }
-    var retention = Fill.struct(spec, "persistentVolumeClaimRetentionPolicy");
-    Fill.text(retention, "whenDeleted", "Retain");
-    Fill.text(retention, "whenScaled", "Retain");
-    Fill.number(spec, "replicas", 1);
-    Fill.number(spec, "revisionHistoryLimit", HISTORY);
+    if (strategy.type() == StatefulSetUpdateStrategyType.ROLLING_UPDATE && strategy.hasRollingUpdate()) {
+      strategy.rollingUpdate().setPartitionIfUnset(0);
+    }
+    var retention = spec.editPersistentVolumeClaimRetentionPolicy();
+    retention.setWhenDeletedIfUnset("Retain");
+    retention.setWhenScaledIfUnset("Retain");
+    spec.setReplicasIfUnset(1);
+    spec.setRevisionHistoryLimitIfUnset(HISTORY);
   }
 
-  public static void daemonSet(ObjectNode set) {
-    var spec = Fill.struct(set, "spec");
-    PodDefaults.template(spec, "template");
-    var strategy = Fill.struct(spec, "updateStrategy");
-    Fill.text(strategy, "type", "RollingUpdate");
-    if (strategy.path("type").asText().equals("RollingUpdate")) {
-      var rolling = Fill.struct(strategy, "rollingUpdate");
-      Fill.value(rolling, "maxUnavailable", IntNode.valueOf(1));
-      Fill.value(rolling, "maxSurge", IntNode.valueOf(0));
+  public static void daemonSet(DaemonSet set) {
+    var spec = set.editSpec();
+    PodDefaults.template(spec.template());
+    var strategy = spec.editUpdateStrategy();
+    strategy.setTypeIfUnset(DaemonSetUpdateStrategyType.ROLLING_UPDATE);
+    if (strategy.type() == DaemonSetUpdateStrategyType.ROLLING_UPDATE) {
+      var rolling = strategy.editRollingUpdate();
+      rolling.setMaxUnavailableIfUnset(IntOrString.of(1));
+      rolling.setMaxSurgeIfUnset(IntOrString.of(0));
     }
-    Fill.number(spec, "revisionHistoryLimit", HISTORY);
+    spec.setRevisionHistoryLimitIfUnset(HISTORY);
   }
 
-  public static void job(ObjectNode job) {
-    var spec = Fill.struct(job, "spec");
-    PodDefaults.template(spec, "template");
-    if (Fill.absent(spec, "completions") && Fill.absent(spec, "parallelism")) {
-      spec.put("completions", 1);
+  public static void job(Job job) {
+    var spec = job.editSpec();
+    PodDefaults.template(spec.template());
+    if (!spec.hasCompletions() && !spec.hasParallelism()) {
+      spec.setCompletions(1);
     }
-    Fill.number(spec, "parallelism", 1);
-    Fill.number(spec, "backoffLimit", Fill.absent(spec, "backoffLimitPerIndex") ? RETRIES : Integer.MAX_VALUE);
-    var labels = spec.path("template").path("metadata").path("labels");
-    var metadata = Fill.struct(job, "metadata");
-    if (!labels.isEmpty() && metadata.path("labels").isEmpty()) {
-      metadata.set("labels", labels.deepCopy());
+    spec.setParallelismIfUnset(1);
+    spec.setBackoffLimitIfUnset(spec.hasBackoffLimitPerIndex() ? Integer.MAX_VALUE : RETRIES);
+    var labels = spec.template().metadata().labels();
+    var metadata = job.editMetadata();
+    if (!labels.isEmpty() && metadata.labels().isEmpty()) {
+      metadata.setLabels(labels);
     }
-    Fill.text(spec, "completionMode", "NonIndexed");
-    Fill.flag(spec, "suspend", false);
-    Fill.flag(spec, "manualSelector", false);
-    Fill.text(spec, "podReplacementPolicy",
-        Fill.absent(spec, "podFailurePolicy") ? "TerminatingOrFailed" : "Failed");
+    spec.setCompletionModeIfUnset(CompletionMode.NON_INDEXED);
+    spec.setSuspendIfUnset(false);
+    spec.setManualSelectorIfUnset(false);
+    spec.setPodReplacementPolicyIfUnset(
+        spec.hasPodFailurePolicy() ? PodReplacementPolicy.FAILED : PodReplacementPolicy.TERMINATING_OR_FAILED);
     failurePolicy(spec);
   }
 
-  private static void failurePolicy(ObjectNode spec) {
-    Fill.in(spec, "podFailurePolicy", policy -> Fill.each(policy, "rules", rule ->
-        Fill.each(rule, "onPodConditions", condition -> Fill.text(condition, "status", "True"))));
+  private static void failurePolicy(JobSpec spec) {
+    for (var rule : spec.podFailurePolicy().rules()) {
+      rule.onPodConditions().forEach(condition -> condition.setStatusIfUnset("True"));
+    }
   }
 
   /** The job's own defaults are filled in when it is made. */
-  public static void cronJob(ObjectNode cronJob) {
-    var spec = Fill.struct(cronJob, "spec");
-    Fill.in(spec, "jobTemplate", template -> {
-      Fill.value(template, "metadata", JsonNodeFactory.instance.objectNode());
-      var job = Fill.struct(template, "spec");
-      PodDefaults.template(job, "template");
+  public static void cronJob(CronJob cronJob) {
+    var spec = cronJob.editSpec();
+    if (spec.hasJobTemplate()) {
+      spec.jobTemplate().editMetadata();
+      var job = spec.jobTemplate().editSpec();
+      PodDefaults.template(job.template());
       failurePolicy(job);
-    });
-    Fill.text(spec, "concurrencyPolicy", "Allow");
-    Fill.flag(spec, "suspend", false);
-    Fill.number(spec, "successfulJobsHistoryLimit", 3);
-    Fill.number(spec, "failedJobsHistoryLimit", 1);
+    }
+    spec.setConcurrencyPolicyIfUnset(ConcurrencyPolicy.ALLOW);
+    spec.setSuspendIfUnset(false);
+    spec.setSuccessfulJobsHistoryLimitIfUnset(3);
+    spec.setFailedJobsHistoryLimitIfUnset(1);
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.object;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import java.util.Map;
 
 /** The ConfigMap {@code kube-root-ca.crt} of each namespace, with the API's CA certificate. */
 public final class RootCertificates {
@@ -18,11 +18,10 @@ public final class RootCertificates {
    *
    * @param authority the certificates that sign those of the servers, in PEM
    */
-  public static ObjectNode of(String namespace, String authority) {
-    var map = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
-    map.putObject("metadata").put("namespace", namespace).put("name", NAME)
-        .putObject("annotations").put("kubernetes.io/description", DESCRIPTION);
-    map.putObject("data").put("ca.crt", authority);
-    return map;
+  public static ConfigMap configMap(String namespace, String authority) {
+    var map = ConfigMap.create();
+    map.editMetadata().setNamespace(namespace).setName(NAME)
+        .setAnnotations(Map.of("kubernetes.io/description", DESCRIPTION));
+    return map.setData(Map.of("ca.crt", authority));
   }
 }

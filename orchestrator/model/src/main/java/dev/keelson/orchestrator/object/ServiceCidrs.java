@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.object;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.meta.v1.Condition;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
 import dev.keelson.orchestrator.value.IpNetwork;
 import java.util.List;
 
@@ -14,20 +15,18 @@ public final class ServiceCidrs {
 
   private ServiceCidrs() {}
 
-  public static List<IpNetwork> networks(JsonNode serviceCidr) {
-    return serviceCidr.path("spec").path("cidrs").valueStream()
-        .flatMap(cidr -> IpNetwork.parse(cidr.asText("")).stream()).toList();
+  public static List<IpNetwork> networks(ServiceCIDR serviceCidr) {
+    return serviceCidr.spec().cidrs().stream().flatMap(cidr -> IpNetwork.parse(cidr).stream()).toList();
   }
 
   /** Whether new Services get its addresses. One without a condition is ready, so no controller needs to run. */
-  public static boolean isReady(ObjectNode serviceCidr) {
-    return !Metadata.isDeleting(serviceCidr) && serviceCidr.path("status").path("conditions").valueStream()
-        .filter(condition -> condition.path("type").asText("").equals("Ready"))
-        .allMatch(condition -> condition.path("status").asText("").equals("True"));
+  public static boolean isReady(ServiceCIDR serviceCidr) {
+    return !serviceCidr.isDeleting() && serviceCidr.status().conditions().stream()
+        .filter(condition -> condition.type().equals("Ready")).allMatch(Condition::isTrue);
   }
 
   /** Whether an API server has created this IPAddress for a Service. Any other only blocks its address. */
-  public static boolean isAllocated(JsonNode ipAddress) {
-    return ipAddress.path("metadata").path("labels").path(MANAGED_BY).asText("").equals(ALLOCATOR);
+  public static boolean isAllocated(IPAddress ipAddress) {
+    return ipAddress.label(MANAGED_BY).equals(ALLOCATOR);
   }
 }

@@ -1,9 +1,10 @@
 /**
- * What all objects have in common: metadata; and the ConfigMap that exists in every namespace.
+ * What all objects have in common: metadata. Also what several components read from the same objects: the root CA
+ * ConfigMap, default classes, ServiceCIDRs, and the network settings and agent of a node.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.object.Metadata}. No state.
  *
- * <p>Must not know: where objects are stored, what a kind means.
+ * <p>Must not know: where objects are stored.
  */
 @NullMarked
 package dev.keelson.orchestrator.object;

@@ -1,18 +1,20 @@
 package dev.keelson.orchestrator.pki;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.base.TextFile;
+import dev.keelson.orchestrator.types.clientcmd.v1.Cluster;
+import dev.keelson.orchestrator.types.clientcmd.v1.Config;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedAuthInfo;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedCluster;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedContext;
+import dev.keelson.orchestrator.types.clientcmd.v1.Preferences;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,26 +36,21 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
   }
 
   public String yaml() {
-    var context = user + "@" + CLUSTER;
-    var file = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Config");
-    var cluster = named(file, "clusters", CLUSTER).putObject("cluster");
-    cluster.put("certificate-authority-data", base64(Certificates.pem(authorities)));
-    cluster.put("server", server);
-    named(file, "contexts", context).putObject("context").put("cluster", CLUSTER).put("user", user);
-    file.put("current-context", context);
-    file.putObject("preferences");
-    var credentials = named(file, "users", user).putObject("user");
-    credentials.put("client-certificate-data", base64(Certificates.pem(identity.chain())));
-    credentials.put("client-key-data", base64(Keys.clientPem(identity)));
+    var context = NamedContext.empty().setName(user + "@" + CLUSTER);
+    context.editContext().setCluster(CLUSTER).setUser(user);
+    var cluster = NamedCluster.empty().setName(CLUSTER);
+    cluster.editCluster().setCertificateAuthorityData(bytes(Certificates.pem(authorities))).setServer(server);
+    var credentials = NamedAuthInfo.empty().setName(user);
+    credentials.editUser().setClientCertificateData(bytes(Certificates.pem(identity.chain())))
+        .setClientKeyData(bytes(Keys.clientPem(identity)));
+    var file = Config.empty().setApiVersion("v1").setKind("Config").setClusters(List.of(cluster))
+        .setContexts(List.of(context)).setCurrentContext(context.name()).setPreferences(Preferences.empty())
+        .setUsers(List.of(credentials));
     try {
-      return mapper().writeValueAsString(file);
+      return mapper().writeValueAsString(file.json());
     } catch (JsonProcessingException broken) {
       throw new IllegalStateException("failed to encode the kubeconfig", broken);
     }
-  }
-
-  private static ObjectNode named(ObjectNode file, String list, String name) {
-    return file.putArray(list).addObject().put("name", name);
   }
 
   private static YAMLMapper mapper() {
@@ -70,25 +67,25 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
       return Optional.empty();
     }
     try {
-      var tree = mapper().readTree(TextFile.read(file).text());
-      var cluster = tree.path("clusters").path(0).path("cluster");
-      var user = tree.path("users").path(0);
+      var config = Config.of(mapper().readTree(TextFile.read(file).text()));
+      var cluster = config.clusters().isEmpty() ? Cluster.ABSENT : config.clusters().getFirst().cluster();
+      var user = config.users().isEmpty() ? NamedAuthInfo.ABSENT : config.users().getFirst();
       var source = file.toString();
-      var chain = Certificates.parse(text(user.path("user").path("client-certificate-data")), source);
-      var key = Keys.parsePrivate(text(user.path("user").path("client-key-data")), source);
-      var authorities = Certificates.parse(text(cluster.path("certificate-authority-data")), source);
+      var chain = Certificates.parse(text(user.user().clientCertificateData()), source);
+      var key = Keys.parsePrivate(text(user.user().clientKeyData()), source);
+      var authorities = Certificates.parse(text(cluster.certificateAuthorityData()), source);
       return chain.isEmpty() ? Optional.empty() : Optional.of(new Kubeconfig(
-          cluster.path("server").asText(), authorities, user.path("name").asText(), new Identity(key, chain)));
+          cluster.server(), authorities, user.name(), new Identity(key, chain)));
     } catch (JsonProcessingException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
 
-  private static String base64(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static String text(JsonNode base64) {
-    return new String(Base64.getDecoder().decode(base64.asText()), StandardCharsets.US_ASCII);
+  private static String text(byte[] bytes) {
+    return new String(bytes, StandardCharsets.US_ASCII);
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -38,13 +38,13 @@ public enum NodeRotation {
   }
 
   /** Empty before the first rotation. */
-  public String wanted(JsonNode node) {
-    return node.at("/metadata/annotations").path(wantedAnnotation()).asText("");
+  public String wanted(Node node) {
+    return node.annotation(wantedAnnotation());
   }
 
   /** Empty before the first rotation. */
-  public String used(JsonNode node) {
-    return node.at("/metadata/annotations").path(usedAnnotation()).asText("");
+  public String used(Node node) {
+    return node.annotation(usedAnnotation());
   }
 
   /** The value of the annotations for these CAs. */

@@ -1,8 +1,5 @@
 package dev.keelson.orchestrator.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,11 +19,9 @@ public record Amounts(Map<String, Quantity> byName) {
     byName = Collections.unmodifiableMap(new TreeMap<>(byName));
   }
 
-  /** Reads an object of quantities that were found valid. */
-  public static Amounts of(JsonNode list) {
-    var amounts = new TreeMap<String, Quantity>();
-    list.properties().forEach(entry -> amounts.put(entry.getKey(), Quantity.parse(entry.getValue().asText())));
-    return new Amounts(amounts);
+  /** Parses the quantities of a view once. They must have been found valid. */
+  public static Amounts of(Map<String, Quantity> list) {
+    return list.isEmpty() ? NONE : new Amounts(list);
   }
 
   public Optional<Quantity> find(String name) {
@@ -97,12 +92,6 @@ public record Amounts(Map<String, Quantity> byName) {
   public String text() {
     return byName.entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue().text())
         .collect(Collectors.joining(","));
-  }
-
-  public ObjectNode tree() {
-    var tree = JsonNodeFactory.instance.objectNode();
-    byName.forEach((name, amount) -> tree.put(name, amount.text()));
-    return tree;
   }
 
   private Amounts merge(Amounts other, BinaryOperator<Quantity> both) {

@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodResourceClaim;
+import dev.keelson.orchestrator.types.core.v1.PodResourceClaimStatus;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,20 +21,21 @@ public final class PodClaims {
 
   private PodClaims() {}
 
-  public static boolean any(JsonNode pod) {
-    return !pod.path("spec").path("resourceClaims").isEmpty() || pod.path("status").has("extendedResourceClaimStatus");
+  public static boolean any(Pod pod) {
+    return !pod.spec().resourceClaims().isEmpty() || pod.status().hasExtendedResourceClaimStatus();
   }
 
   /** The names of the claims by their names in the pod. Those that have not been generated yet are missing. */
-  public static Map<String, String> names(JsonNode pod) {
+  public static Map<String, String> names(Pod pod) {
     var names = new LinkedHashMap<String, String>();
-    for (var entry : pod.path("spec").path("resourceClaims")) {
-      var name = status(pod, entry).orElse(entry).path("resourceClaimName").asText("");
+    for (var entry : pod.spec().resourceClaims()) {
+      var name = status(pod, entry).map(PodResourceClaimStatus::resourceClaimName)
+          .orElseGet(entry::resourceClaimName).orElse("");
       if (!name.isEmpty()) {
-        names.put(entry.path("name").asText(), name);
+        names.put(entry.name(), name);
       }
     }
-    var extended = pod.path("status").path("extendedResourceClaimStatus").path("resourceClaimName").asText("");
+    var extended = pod.status().extendedResourceClaimStatus().resourceClaimName();
     if (!extended.isEmpty()) {
       names.put(EXTENDED, extended);
     }
@@ -39,23 +43,21 @@ public final class PodClaims {
   }
 
   /** Whether the pod gets this extended resource from a claim, and not from the capacity of its node. */
-  public static boolean provide(JsonNode pod, String resource) {
-    return pod.path("status").path("extendedResourceClaimStatus").path("requestMappings").valueStream()
-        .anyMatch(mapping -> mapping.path("resourceName").asText().equals(resource));
+  public static boolean provide(Pod pod, String resource) {
+    return pod.status().extendedResourceClaimStatus().requestMappings().stream()
+        .anyMatch(mapping -> mapping.resourceName().equals(resource));
   }
 
-  public static boolean isGenerated(JsonNode entry) {
-    return entry.hasNonNull("resourceClaimTemplateName");
+  public static boolean isGenerated(PodResourceClaim entry) {
+    return entry.hasResourceClaimTemplateName();
   }
 
   /** What was generated for an entry of {@code spec.resourceClaims}. It has no claim's name if none is needed. */
-  public static Optional<JsonNode> status(JsonNode pod, JsonNode entry) {
-    return pod.path("status").path("resourceClaimStatuses").valueStream()
-        .filter(status -> isGenerated(entry) && status.path("name").equals(entry.path("name"))).findFirst();
+  public static Optional<PodResourceClaimStatus> status(Pod pod, PodResourceClaim entry) {
+    return isGenerated(entry) ? pod.status().resourceClaimStatuses().find(entry.name()) : Optional.empty();
   }
 
-  public static boolean isReserved(JsonNode claim, JsonNode pod) {
-    return claim.path("status").path("reservedFor").valueStream()
-        .anyMatch(consumer -> consumer.path("uid").equals(pod.path("metadata").path("uid")));
+  public static boolean isReserved(ResourceClaim claim, Pod pod) {
+    return claim.status().reservedFor().stream().anyMatch(consumer -> consumer.uid().equals(pod.uid()));
   }
 }

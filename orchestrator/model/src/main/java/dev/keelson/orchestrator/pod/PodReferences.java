@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,13 +13,13 @@ public final class PodReferences {
   private PodReferences() {}
 
   /** The first kind that it refers to, named as in kube-apiserver's NodeRestriction. */
-  public static Optional<String> first(JsonNode spec) {
-    if (!spec.path("serviceAccountName").asText("").isEmpty()) {
+  public static Optional<String> first(PodSpec spec) {
+    if (!spec.serviceAccountName().isEmpty()) {
       return Optional.of("a service account");
     }
-    var places = List.of(spec.path("volumes"), spec.path("containers"), spec.path("initContainers"),
-        spec.path("ephemeralContainers"));
-    if (!spec.path("imagePullSecrets").isEmpty() || names(places, SECRET_FIELDS)) {
+    var places = List.of(spec.volumes().json(), spec.containers().json(), spec.initContainers().json(),
+        spec.ephemeralContainers().json());
+    if (!spec.imagePullSecrets().isEmpty() || names(places, SECRET_FIELDS)) {
       return Optional.of("secrets");
     }
     if (names(places, CONFIG_FIELDS)) {
@@ -30,19 +31,19 @@ public final class PodReferences {
     if (names(places, List.of("persistentVolumeClaim"))) {
       return Optional.of("persistentvolumeclaims");
     }
-    return spec.path("resourceClaims").isEmpty() ? Optional.empty() : Optional.of("resourceclaims");
+    return spec.resourceClaims().isEmpty() ? Optional.empty() : Optional.of("resourceclaims");
   }
 
   /** The same for the references that NodeRestriction has known since 1.34. */
-  public static Optional<String> firstImplied(JsonNode spec) {
-    for (var volume : spec.path("volumes")) {
-      if (volume.has("csi")) {
+  public static Optional<String> firstImplied(PodSpec spec) {
+    for (var volume : spec.volumes()) {
+      if (volume.hasCsi()) {
         return Optional.of("csidrivers (via CSI volumes)");
       }
-      if (volume.has("glusterfs")) {
+      if (volume.hasGlusterfs()) {
         return Optional.of("endpoints (via glusterFS volumes)");
       }
-      if (volume.has("ephemeral")) {
+      if (volume.hasEphemeral()) {
         return Optional.of("persistentvolumeclaims (via ephemeral volumes)");
       }
     }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.List;
 
 /** The quality-of-service class of a pod, which follows from the CPU and memory requests and limits in its spec. */
@@ -21,12 +22,14 @@ public enum QosClass {
    * A quantity of zero counts as not set, and a request that is not set as equal to the limit. Pod-level resources
    * replace those of the containers.
    */
-  public static QosClass of(JsonNode spec) {
+  public static QosClass of(PodSpec spec) {
     boolean anySet = false;
     boolean allGuaranteed = true;
-    for (JsonNode container : PodAmounts.hasPodLevel(spec) ? List.of(spec) : Containers.withResources(spec)) {
-      var requests = PodAmounts.requestsOf(container);
-      var limits = PodAmounts.limitsOf(container);
+    var all = PodAmounts.hasPodLevel(spec) ? List.of(spec.resources())
+        : Containers.withResources(spec).stream().map(Container::resources).toList();
+    for (var resources : all) {
+      var requests = Amounts.of(resources.requests());
+      var limits = Amounts.of(resources.limits());
       for (var resource : RESOURCES) {
         anySet |= requests.isPositive(resource) || limits.isPositive(resource);
         allGuaranteed &= limits.isPositive(resource)

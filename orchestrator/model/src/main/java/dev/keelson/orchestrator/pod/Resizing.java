@@ -1,8 +1,14 @@
 package dev.keelson.orchestrator.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
+import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.view.KeyedList;
+import dev.keelson.orchestrator.view.MapView;
 
 /** What a pod occupies during an in-place resize, when its spec and the resources in its status differ. */
 public final class Resizing {
@@ -13,83 +19,78 @@ public final class Resizing {
    * The desired ones do not count if the node found them infeasible. Callers must not change the result: it is the
    * pod's own spec unless a resize is under way.
    */
-  public static JsonNode effectiveSpec(JsonNode pod) {
-    var spec = pod.path("spec");
-    var status = pod.path("status");
+  public static PodSpec effectiveSpec(Pod pod) {
+    var spec = pod.spec();
+    var status = pod.status();
     if (isSettled(spec, status)) {
       return spec;
     }
     boolean infeasible = isInfeasible(pod);
-    ObjectNode effective = spec.deepCopy();
-    for (var container : Containers.regular(effective)) {
-      raise(container, statusOf(status, "containerStatuses", container), infeasible);
+    var effective = spec.copy();
+    for (var container : effective.containers()) {
+      raise(container, status.containerStatuses(), infeasible);
     }
-    for (var container : Containers.initial(effective)) {
-      if (PodAmounts.isSidecar(container)) {
-        raise(container, statusOf(status, "initContainerStatuses", container), infeasible);
+    for (var container : effective.initContainers()) {
+      if (Containers.isSidecar(container)) {
+        raise(container, status.initContainerStatuses(), infeasible);
       }
     }
-    if (PodAmounts.hasPodLevel(spec) && status.has("resources")) {
+    if (PodAmounts.hasPodLevel(spec) && status.hasResources()) {
       // The status also has totals of resources that only the containers set.
-      raise(effective, status, infeasible);
-      var resources = effective.withObjectProperty("resources");
-      resources.withObjectProperty("requests").retain(PodAmounts.requestsOf(spec).names());
-      resources.withObjectProperty("limits").retain(PodAmounts.limitsOf(spec).names());
+      var resources = effective.editResources();
+      raise(resources, status.resources(), status.allocatedResources(), infeasible);
+      resources.requests().keySet().retainAll(spec.resources().requests().keySet());
+      resources.limits().keySet().retainAll(spec.resources().limits().keySet());
     }
     return effective;
   }
 
   /** Whether the node has refused the desired resources for good. */
-  public static boolean isInfeasible(JsonNode pod) {
-    return pod.path("status").path("conditions").valueStream().anyMatch(condition ->
-        condition.path("type").asText("").equals("PodResizePending")
-            && condition.path("reason").asText("").equals("Infeasible"));
+  public static boolean isInfeasible(Pod pod) {
+    return pod.status().conditions().stream().anyMatch(condition ->
+        condition.type().equals("PodResizePending") && condition.reason().equals("Infeasible"));
   }
 
   /** Compares text only, so that the usual pod costs no copy and no parsing. */
-  private static boolean isSettled(JsonNode spec, JsonNode status) {
-    for (var container : spec.path("containers")) {
-      if (!agree(container, statusOf(status, "containerStatuses", container))) {
+  private static boolean isSettled(PodSpec spec, PodStatus status) {
+    for (var container : spec.containers()) {
+      if (!agree(container, status.containerStatuses())) {
         return false;
       }
     }
-    for (var container : spec.path("initContainers")) {
-      if (!agree(container, statusOf(status, "initContainerStatuses", container))) {
+    for (var container : spec.initContainers()) {
+      if (!agree(container, status.initContainerStatuses())) {
         return false;
       }
     }
-    return !PodAmounts.hasPodLevel(spec) || agree(spec, status);
+    return !PodAmounts.hasPodLevel(spec) || agree(spec.resources(), status.resources(), status.allocatedResources());
   }
 
-  private static boolean agree(JsonNode desired, JsonNode status) {
-    var actual = status.path("resources");
-    var requests = desired.path("resources").path("requests");
-    return actual.isMissingNode() || (actual.path("requests").equals(requests)
-        && actual.path("limits").equals(desired.path("resources").path("limits"))
-        && (!status.has("allocatedResources") || status.path("allocatedResources").equals(requests)));
+  private static boolean agree(Container container, KeyedList<ContainerStatus> statuses) {
+    var status = statuses.find(container.name()).orElse(ContainerStatus.ABSENT);
+    return agree(container.resources(), status.resources(), status.allocatedResources());
   }
 
-  private static void raise(ObjectNode desired, JsonNode status, boolean infeasible) {
-    if (!status.has("resources")) {
-      return;
-    }
-    var requests = PodAmounts.requestsOf(status).max(Amounts.of(status.path("allocatedResources")));
-    var limits = PodAmounts.limitsOf(status);
+  private static boolean agree(ResourceRequirements desired, ResourceRequirements actual, MapView<Quantity> allocated) {
+    var requests = desired.requests().json();
+    return !actual.isPresent() || (actual.requests().json().equals(requests)
+        && actual.limits().json().equals(desired.limits().json())
+        && (allocated.json().isMissingNode() || allocated.json().equals(requests)));
+  }
+
+  private static void raise(Container container, KeyedList<ContainerStatus> statuses, boolean infeasible) {
+    statuses.find(container.name()).filter(ContainerStatus::hasResources).ifPresent(status ->
+        raise(container.editResources(), status.resources(), status.allocatedResources(), infeasible));
+  }
+
+  private static void raise(
+      ResourceRequirements desired, ResourceRequirements actual, MapView<Quantity> allocated, boolean infeasible) {
+    var requests = Amounts.of(actual.requests()).max(Amounts.of(allocated));
+    var limits = Amounts.of(actual.limits());
     if (!infeasible) {
-      requests = PodAmounts.requestsOf(desired).max(requests);
-      limits = PodAmounts.limitsOf(desired).max(limits);
+      requests = Amounts.of(desired.requests()).max(requests);
+      limits = Amounts.of(desired.limits()).max(limits);
     }
-    var resources = desired.withObjectProperty("resources");
-    resources.set("requests", requests.tree());
-    resources.set("limits", limits.tree());
-  }
-
-  private static JsonNode statusOf(JsonNode status, String list, JsonNode container) {
-    for (var each : status.path(list)) {
-      if (each.path("name").equals(container.path("name"))) {
-        return each;
-      }
-    }
-    return MissingNode.getInstance();
+    desired.setRequests(requests.byName()).setLimits(limits.byName());
   }
 }

@@ -1,12 +1,15 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuotaScope;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Counts claims and the storage that they request, in total and for each storage class. */
@@ -17,13 +20,14 @@ final class ClaimMeter implements Meter {
   private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
 
   @Override
-  public boolean chargesUpdate(String subresource, JsonNode old, JsonNode claim) {
+  public boolean chargesUpdate(String subresource, ApiObject old, ApiObject claim) {
     return subresource.isEmpty() || !usage(old).equals(usage(claim))
-        || !AttributesClasses.referenced(old).containsAll(AttributesClasses.referenced(claim));
+        || !attributesClasses(old).containsAll(attributesClasses(claim));
   }
 
   @Override
-  public Amounts usage(JsonNode claim) {
+  public Amounts usage(ApiObject object) {
+    var claim = PersistentVolumeClaim.of(object.json());
     var amounts = new HashMap<String, Quantity>();
     amounts.put("count/" + CLAIMS, ObjectMeter.ONE);
     amounts.put(CLAIMS, ObjectMeter.ONE);
@@ -31,8 +35,8 @@ final class ClaimMeter implements Meter {
     if (!storageClass.isEmpty()) {
       amounts.put(storageClass + OF_CLASS + CLAIMS, ObjectMeter.ONE);
     }
-    var requests = Amounts.of(claim.path("spec").path("resources").path("requests"))
-        .max(Amounts.of(claim.path("status").path("allocatedResources")));
+    var requests = Amounts.of(claim.spec().resources().requests())
+        .max(Amounts.of(claim.status().allocatedResources()));
     requests.find("storage").map(ClaimMeter::wholeBytes).ifPresent(storage -> {
       amounts.put(STORAGE, storage);
       if (!storageClass.isEmpty()) {
@@ -50,10 +54,10 @@ final class ClaimMeter implements Meter {
   }
 
   @Override
-  public boolean isWithin(Scope scope, JsonNode claim) {
+  public boolean isWithin(Scope scope, ApiObject claim) {
     // While its volume is modified, a claim counts for the old class and the new one.
-    var classes = AttributesClasses.referenced(claim);
-    return scope.name().equals("VolumeAttributesClass")
+    var classes = attributesClasses(claim);
+    return scope.name() == ResourceQuotaScope.VOLUME_ATTRIBUTES_CLASS
         && (classes.isEmpty() ? scope.admits("") : classes.stream().anyMatch(scope::admits));
   }
 
@@ -68,8 +72,11 @@ final class ClaimMeter implements Meter {
         || name.endsWith(OF_CLASS + CLAIMS) || name.endsWith(OF_CLASS + STORAGE);
   }
 
-  private static String storageClass(JsonNode claim) {
-    return claim.path("metadata").path("annotations").path(OLD_FIELD)
-        .asText(claim.path("spec").path("storageClassName").asText(""));
+  private static List<String> attributesClasses(ApiObject claim) {
+    return AttributesClasses.referenced(PersistentVolumeClaim.of(claim.json()));
+  }
+
+  private static String storageClass(PersistentVolumeClaim claim) {
+    return claim.metadata().annotations().find(OLD_FIELD).or(claim.spec()::storageClassName).orElse("");
   }
 }

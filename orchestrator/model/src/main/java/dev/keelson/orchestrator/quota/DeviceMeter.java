@@ -1,8 +1,11 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.resource.v1.DeviceAllocationMode;
+import dev.keelson.orchestrator.types.resource.v1.DeviceSubRequest;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,24 +22,27 @@ final class DeviceMeter implements Meter {
   /** A request for all devices may fill a whole allocation. */
   private static final long ALL = 32;
 
-  private final DeviceLookup lookup;
+  private final DeviceClaimLookup lookup;
   private final PodMeter pods;
 
-  DeviceMeter(DeviceLookup lookup, PodMeter pods) {
+  DeviceMeter(DeviceClaimLookup lookup, PodMeter pods) {
     this.lookup = lookup;
     this.pods = pods;
   }
 
   @Override
-  public Amounts usage(JsonNode claim) {
+  public Amounts usage(ApiObject object) {
+    var claim = ResourceClaim.of(object.json());
     var amounts = new HashMap<String, Quantity>();
     amounts.put(COUNT, ObjectMeter.ONE);
-    for (var request : claim.path("spec").path("devices").path("requests")) {
+    for (var request : claim.spec().devices().requests()) {
       // Only one of a request's alternatives is allocated.
       var most = new HashMap<String, Long>();
-      for (var each : request.has("exactly") ? List.of(request.path("exactly")) : request.path("firstAvailable")) {
-        long devices = each.path("allocationMode").asText().equals("All") ? ALL : each.path("count").asLong();
-        names(each.path("deviceClassName").asText()).forEach(name -> most.merge(name, devices, Math::max));
+      var alternatives =
+          request.hasExactly() ? List.of(DeviceSubRequest.of(request.exactly().json())) : request.firstAvailable();
+      for (var each : alternatives) {
+        long devices = each.allocationMode() == DeviceAllocationMode.ALL ? ALL : each.count();
+        names(each.deviceClassName()).forEach(name -> most.merge(name, devices, Math::max));
       }
       most.forEach((name, count) -> amounts.merge(name, Quantity.parse(count.toString()), Quantity::plus));
     }
@@ -48,7 +54,7 @@ final class DeviceMeter implements Meter {
     var names = new ArrayList<String>();
     names.add(deviceClass + OF_CLASS);
     names.add(PodMeter.REQUESTS + PodClaims.CLASS_RESOURCE + deviceClass);
-    lookup.deviceClass().apply(deviceClass).map(found -> found.at("/spec/extendedResourceName").asText(""))
+    lookup.deviceClass().apply(deviceClass).flatMap(found -> found.spec().extendedResourceName())
         .filter(name -> !name.isEmpty()).ifPresent(name -> names.add(PodMeter.REQUESTS + name));
     return names;
   }

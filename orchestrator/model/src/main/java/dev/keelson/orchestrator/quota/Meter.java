@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +14,7 @@ public interface Meter {
    * @param resource such as {@code deployments.apps}
    * @param now pods whose grace period is over use nothing, even if their node has not confirmed that
    */
-  static Meter of(String resource, Instant now, DeviceLookup devices) {
+  static Meter of(String resource, Instant now, DeviceClaimLookup devices) {
     return switch (resource) {
       case "pods" -> new PodMeter(now);
       case "services" -> new ServiceMeter();
@@ -25,22 +25,22 @@ public interface Meter {
   }
 
   /** Whether the update can make the object use more, or move it into the scope of another quota. */
-  default boolean chargesUpdate(String subresource, JsonNode old, JsonNode object) {
+  default boolean chargesUpdate(String subresource, ApiObject old, ApiObject object) {
     return false;
   }
 
-  Amounts usage(JsonNode object);
+  Amounts usage(ApiObject object);
 
   /** Those of the names that a quota limits which objects of this kind use. */
   Set<String> covered(Set<String> hard);
 
   /** Whether the object is one of those that the quota is for. */
-  default boolean isWithin(Scope scope, JsonNode object) {
+  default boolean isWithin(Scope scope, ApiObject object) {
     return false;
   }
 
   /** What the object must say before it can be charged for these names, if it does not. */
-  default Optional<String> missing(Set<String> covered, JsonNode object) {
+  default Optional<String> missing(Set<String> covered, ApiObject object) {
     return Optional.empty();
   }
 }

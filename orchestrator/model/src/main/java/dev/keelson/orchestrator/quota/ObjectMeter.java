@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class ObjectMeter implements Meter {
   }
 
   @Override
-  public Amounts usage(JsonNode object) {
+  public Amounts usage(ApiObject object) {
     return one;
   }
 

@@ -1,16 +1,16 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.PodClaims;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.pod.Resizing;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import dev.keelson.orchestrator.value.Quantity;
-import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,16 +44,16 @@ final class PodMeter implements Meter {
   }
 
   @Override
-  public boolean chargesUpdate(String subresource, JsonNode old, JsonNode pod) {
-    return subresource.equals("resize")
-        || PodScopes.isTerminating(old.path("spec")) != PodScopes.isTerminating(pod.path("spec"));
+  public boolean chargesUpdate(String subresource, ApiObject old, ApiObject pod) {
+    return subresource.equals("resize") || PodScopes.isTerminating(spec(old)) != PodScopes.isTerminating(spec(pod));
   }
 
   @Override
-  public Amounts usage(JsonNode pod) {
+  public Amounts usage(ApiObject object) {
+    var pod = Pod.of(object.json());
     var counted = new Amounts(Map.of(COUNT, ObjectMeter.ONE));
     boolean isOverdue = end(pod).filter(end -> !end.isAfter(now)).isPresent();
-    if (PodPhase.isEnded(pod) || isOverdue) {
+    if (PodPhases.isEnded(pod) || isOverdue) {
       return counted;
     }
     var spec = Resizing.effectiveSpec(pod);
@@ -64,10 +64,9 @@ final class PodMeter implements Meter {
    * When a pod that is being deleted is past all patience, as it hangs on a node that is lost. Kubernetes adds the
    * grace to a time in which it is already: clocks differ.
    */
-  static Optional<Instant> end(JsonNode pod) {
-    var metadata = pod.path("metadata");
-    return Optional.of(metadata.path("deletionTimestamp")).filter(JsonNode::isTextual)
-        .map(time -> Times.parse(time.asText()).plusSeconds(metadata.path("deletionGracePeriodSeconds").asLong(0)));
+  static Optional<Instant> end(Pod pod) {
+    return pod.metadata().deletionTimestamp()
+        .map(time -> time.plusSeconds(pod.metadata().deletionGracePeriodSeconds().orElse(0)));
   }
 
   @Override
@@ -78,28 +77,30 @@ final class PodMeter implements Meter {
   }
 
   @Override
-  public boolean isWithin(Scope scope, JsonNode pod) {
-    return PodScopes.admit(scope, pod.path("spec"));
+  public boolean isWithin(Scope scope, ApiObject pod) {
+    return PodScopes.admit(scope, spec(pod));
   }
 
   @Override
-  public Optional<String> missing(Set<String> covered, JsonNode pod) {
+  public Optional<String> missing(Set<String> covered, ApiObject pod) {
     var lacking = new TreeMap<String, Set<String>>();
-    var spec = pod.path("spec");
+    var spec = spec(pod);
     if (PodAmounts.hasPodLevel(spec)) {
       return Optional.empty(); // as in Kubernetes, even if they lack a resource that the quota limits
     }
-    var containers = new ArrayList<>(Containers.regular(spec));
-    containers.addAll(Containers.initial(spec));
-    for (var container : containers) {
+    for (var container : Containers.withResources(spec)) {
       var declared = compute(PodAmounts.requestsOf(container), PodAmounts.limitsOf(container)).names();
       covered.stream()
           .filter(name -> DEMANDED.contains(name) && !declared.contains(name))
-          .forEach(name -> lacking.computeIfAbsent(name, _ -> new TreeSet<>()).add(Containers.name(container)));
+          .forEach(name -> lacking.computeIfAbsent(name, _ -> new TreeSet<>()).add(container.name()));
     }
     return lacking.isEmpty() ? Optional.empty() : Optional.of("must specify " + lacking.entrySet().stream()
         .map(entry -> entry.getKey() + " for: " + String.join(",", entry.getValue()))
         .collect(Collectors.joining("; ")));
+  }
+
+  private static PodSpec spec(ApiObject pod) {
+    return Pod.of(pod.json()).spec();
   }
 
   private static Amounts compute(Amounts requests, Amounts limits) {

@@ -1,48 +1,39 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.QosClass;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.WeightedPodAffinityTerm;
+import java.util.stream.Stream;
 
 /** Decides whether a pod belongs to a quota with scopes. */
 final class PodScopes {
   private PodScopes() {}
 
-  static boolean admit(Scope scope, JsonNode spec) {
+  static boolean admit(Scope scope, PodSpec spec) {
     return switch (scope.name()) {
-      case "Terminating" -> isTerminating(spec);
-      case "NotTerminating" -> !isTerminating(spec);
-      case "BestEffort" -> QosClass.of(spec) == QosClass.BEST_EFFORT;
-      case "NotBestEffort" -> QosClass.of(spec) != QosClass.BEST_EFFORT;
-      case "PriorityClass" -> scope.admits(spec.path("priorityClassName").asText(""));
-      case "CrossNamespacePodAffinity" -> looksElsewhere(spec);
+      case TERMINATING -> isTerminating(spec);
+      case NOT_TERMINATING -> !isTerminating(spec);
+      case BEST_EFFORT -> QosClass.of(spec) == QosClass.BEST_EFFORT;
+      case NOT_BEST_EFFORT -> QosClass.of(spec) != QosClass.BEST_EFFORT;
+      case PRIORITY_CLASS -> scope.admits(spec.priorityClassName());
+      case CROSS_NAMESPACE_POD_AFFINITY -> looksElsewhere(spec);
       default -> false;
     };
   }
 
   /** It will end by itself. */
-  static boolean isTerminating(JsonNode spec) {
-    return spec.path("activeDeadlineSeconds").asLong(-1) >= 0;
+  static boolean isTerminating(PodSpec spec) {
+    return spec.activeDeadlineSeconds().orElse(-1) >= 0;
   }
 
-  private static boolean looksElsewhere(JsonNode spec) {
-    for (var kind : List.of("podAffinity", "podAntiAffinity")) {
-      var affinity = spec.path("affinity").path(kind);
-      for (var term : affinity.path("requiredDuringSchedulingIgnoredDuringExecution")) {
-        if (looksElsewhereBy(term)) {
-          return true;
-        }
-      }
-      for (var weighted : affinity.path("preferredDuringSchedulingIgnoredDuringExecution")) {
-        if (looksElsewhereBy(weighted.path("podAffinityTerm"))) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static boolean looksElsewhereBy(JsonNode term) {
-    return !term.path("namespaces").isEmpty() || term.hasNonNull("namespaceSelector");
+  private static boolean looksElsewhere(PodSpec spec) {
+    var affinity = spec.affinity().podAffinity();
+    var antiAffinity = spec.affinity().podAntiAffinity();
+    var required = Stream.concat(affinity.requiredDuringSchedulingIgnoredDuringExecution().stream(),
+        antiAffinity.requiredDuringSchedulingIgnoredDuringExecution().stream());
+    var preferred = Stream.concat(affinity.preferredDuringSchedulingIgnoredDuringExecution().stream(),
+        antiAffinity.preferredDuringSchedulingIgnoredDuringExecution().stream());
+    return Stream.concat(required, preferred.map(WeightedPodAffinityTerm::podAffinityTerm))
+        .anyMatch(term -> !term.namespaces().isEmpty() || term.hasNamespaceSelector());
   }
 }

@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
 import dev.keelson.orchestrator.value.Quantity;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,9 +27,9 @@ public final class QuotaCount {
    *
    * @param objects those of the quota's namespace, by resource, such as {@code deployments.apps}
    */
-  public static Amounts of(
-      ObjectNode quota, Function<String, List<ObjectNode>> objects, DeviceLookup devices, Instant now) {
-    var hard = Amounts.of(quota.path("spec").path("hard")).names();
+  public static Amounts of(ResourceQuota quota, Function<String, List<? extends ApiObject>> objects,
+      DeviceClaimLookup devices, Instant now) {
+    var hard = Amounts.of(quota.spec().hard()).names();
     var used = new HashMap<String, Quantity>();
     meters(hard, now, devices).forEach((resource, meter) -> {
       var covered = meter.covered(hard);
@@ -43,16 +44,16 @@ public final class QuotaCount {
   }
 
   /** When the next pod that is being deleted stops counting, although there may be no event for its end. */
-  public static Optional<Instant> nextEnd(Collection<ObjectNode> pods, Instant now) {
+  public static Optional<Instant> nextExpiry(Collection<Pod> pods, Instant now) {
     return pods.stream().flatMap(pod -> PodMeter.end(pod).stream()).filter(end -> end.isAfter(now))
         .min(Instant::compareTo);
   }
 
-  private static boolean isWithin(JsonNode quota, Meter meter, JsonNode object) {
+  private static boolean isWithin(ResourceQuota quota, Meter meter, ApiObject object) {
     return Scope.of(quota).stream().allMatch(scope -> meter.isWithin(scope, object));
   }
 
-  private static Map<String, Meter> meters(Set<String> hard, Instant now, DeviceLookup devices) {
+  private static Map<String, Meter> meters(Set<String> hard, Instant now, DeviceClaimLookup devices) {
     var resources = new LinkedHashSet<>(List.of("pods", "services", "persistentvolumeclaims", DeviceMeter.RESOURCE));
     resources.addAll(ObjectMeter.SHORT);
     hard.stream().filter(name -> name.startsWith(COUNT)).map(name -> name.substring(COUNT.length()))

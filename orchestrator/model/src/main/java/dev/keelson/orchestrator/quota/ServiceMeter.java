@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,19 +16,19 @@ final class ServiceMeter implements Meter {
   private static final Set<String> NAMES = Set.of("services", "count/services", NODE_PORTS, BALANCERS);
 
   @Override
-  public boolean chargesUpdate(String subresource, JsonNode old, JsonNode service) {
+  public boolean chargesUpdate(String subresource, ApiObject old, ApiObject service) {
     return subresource.isEmpty();
   }
 
   @Override
-  public Amounts usage(JsonNode service) {
+  public Amounts usage(ApiObject service) {
     var amounts = new HashMap<String, Quantity>();
     amounts.put("services", ObjectMeter.ONE);
     amounts.put("count/services", ObjectMeter.ONE);
-    var spec = service.path("spec");
-    switch (spec.path("type").asText("")) {
-      case "NodePort" -> amounts.put(NODE_PORTS, count(spec.path("ports").size()));
-      case "LoadBalancer" -> {
+    var spec = Service.of(service.json()).spec();
+    switch (spec.type()) {
+      case NODE_PORT -> amounts.put(NODE_PORTS, count(spec.ports().size()));
+      case LOAD_BALANCER -> {
         amounts.put(NODE_PORTS, count(balancedPorts(spec)));
         amounts.put(BALANCERS, ObjectMeter.ONE);
       }
@@ -43,13 +45,13 @@ final class ServiceMeter implements Meter {
   }
 
   /** A balancer may go without node ports, other than those that are asked for by number. */
-  private static int balancedPorts(JsonNode spec) {
-    if (spec.path("allocateLoadBalancerNodePorts").asBoolean(true)) {
-      return spec.path("ports").size();
+  private static int balancedPorts(ServiceSpec spec) {
+    if (spec.allocateLoadBalancerNodePorts().orElse(true)) {
+      return spec.ports().size();
     }
     int given = 0;
-    for (var port : spec.path("ports")) {
-      given += port.path("nodePort").asInt(0) != 0 ? 1 : 0;
+    for (var port : spec.ports()) {
+      given += port.nodePort() != 0 ? 1 : 0;
     }
     return given;
   }

@@ -8,8 +8,9 @@ import dev.keelson.orchestrator.rules.access.AccessRules;
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
-import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.check.MetadataRule;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.meta.Metadata;
 import dev.keelson.orchestrator.rules.network.StrictAddresses;
 import dev.keelson.orchestrator.rules.pod.PodChanges;
 import dev.keelson.orchestrator.rules.pod.PodResizes;
@@ -19,6 +20,7 @@ import dev.keelson.orchestrator.value.NameRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Validates an object by the rules of its kind and those for all kinds. Returns the errors for {@link
@@ -43,15 +45,15 @@ public final class Rules {
   }
 
   /** Of an object that is to be created; a name has been generated and defaults are filled in. */
-  public List<FieldError> create(KindRules rules, boolean namespaced, ObjectNode object) {
+  public <F extends FieldValue> List<FieldError> create(KindRules<F> rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
-    var value = value(object, errors);
+    var value = rules.cursor().apply(value(object, errors));
     if (rules.has(MetadataRule.CHECKED_LAST)) {
       rules.check().on(value);
     }
     if (errors.isEmpty()) {
       var names = value.exact() && rules.has(MetadataRule.HOST_NAME) ? NameRule.LABEL : names(rules);
-      Metadata.created(value.at("metadata"), names, namespaced);
+      Metadata.created(Metadata.of(value), names, namespaced);
       finalizers(rules, value);
     }
     if (!rules.has(MetadataRule.CHECKED_LAST)) {
@@ -63,9 +65,9 @@ public final class Rules {
     return errors;
   }
 
-  private void changedPrefix(KindRules rules, FieldValue now, FieldValue before) {
-    var prefix = now.at("metadata", "generateName");
-    if (now.exact() && !prefix.blank() && !prefix.sameAs(before.at("metadata", "generateName"))
+  private void changedPrefix(KindRules<?> rules, FieldValue now, FieldValue before) {
+    var prefix = Metadata.of(now).generateName();
+    if (now.exact() && !prefix.blank() && !prefix.sameAs(Metadata.of(before).generateName())
         && rules.has(MetadataRule.PREFIX_RECHECKED)) {
       prefix.invalid(names(rules).prefixProblems(prefix.text()));
     }
@@ -76,8 +78,8 @@ public final class Rules {
   }
 
   /** Of an object that is to take the old one's place. */
-  public List<FieldError> update(KindRules rules, ObjectNode object, ObjectNode old) {
-    return changed(object, old, (now, before) -> {
+  public <F extends FieldValue> List<FieldError> update(KindRules<F> rules, ObjectNode object, ObjectNode old) {
+    return changed(rules.cursor(), object, old, (now, before) -> {
       finalizers(rules, now);
       changedPrefix(rules, now, before);
       rules.change().on(now, before);
@@ -85,8 +87,8 @@ public final class Rules {
   }
 
   /** Of an object whose status is to be written; the rest has been taken from the old one. */
-  public List<FieldError> status(KindRules rules, ObjectNode object, ObjectNode old) {
-    return changed(object, old, (now, before) -> {
+  public <F extends FieldValue> List<FieldError> status(KindRules<F> rules, ObjectNode object, ObjectNode old) {
+    return changed(rules.cursor(), object, old, (now, before) -> {
       if (now.exact() && !rules.has(MetadataRule.STATUS_IGNORES_FINALIZERS)) {
         finalizers(rules, now);
       }
@@ -99,18 +101,18 @@ public final class Rules {
 
   /** Of a pod to which containers are added through its subresource. */
   public List<FieldError> ephemeralContainers(ObjectNode pod, ObjectNode old) {
-    return changed(pod, old, PodChanges::ephemeralChanged);
+    return changed(PodField::of, pod, old, PodChanges::ephemeralChanged);
   }
 
   /** Of a pod whose resources are changed through its subresource. */
   public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
     // Only the spec's rules are ratcheted: a pod that cannot be resized has the same error when nothing changes.
     var errors = new ArrayList<FieldError>();
-    var value = value(pod, errors);
-    var before = value(old, new ArrayList<>());
+    var value = PodField.of(value(pod, errors));
+    var before = PodField.of(value(old, new ArrayList<>()));
     PodResizes.possible(value, before);
     if (errors.isEmpty()) {
-      errors.addAll(changed(pod, old, (now, _) -> Pods.common(now)));
+      errors.addAll(changed(PodField::of, pod, old, (now, _) -> Pods.common(now)));
       PodResizes.check(value, before);
     }
     return errors;
@@ -118,7 +120,7 @@ public final class Rules {
 
   /** Of a certificate request that is approved or denied through its subresource. */
   public List<FieldError> approval(ObjectNode request, ObjectNode old) {
-    return status(KindRules.NONE.status(AccessRules::decided), request, old);
+    return status(AccessRules.APPROVAL, request, old);
   }
 
   /**
@@ -138,7 +140,7 @@ public final class Rules {
     return errors;
   }
 
-  private NameRule names(KindRules rules) {
+  private NameRule names(KindRules<?> rules) {
     return switch (rules.names()) {
       case OLD_LABEL -> release.has(Feature.RELAXED_SERVICE_NAME_VALIDATION) ? NameRule.LABEL : NameRule.OLD_LABEL;
       case ADDRESS -> release.atLeast(Release.V1_33) ? NameRule.STRICT_ADDRESS : NameRule.ADDRESS;
@@ -146,9 +148,9 @@ public final class Rules {
     };
   }
 
-  private static void finalizers(KindRules rules, FieldValue object) {
+  private static void finalizers(KindRules<?> rules, FieldValue object) {
     if (!rules.has(MetadataRule.ANY_FINALIZERS)) {
-      Metadata.qualifiedFinalizers(object.at("metadata"));
+      Metadata.qualifiedFinalizers(Metadata.of(object));
     }
   }
 
@@ -156,13 +158,14 @@ public final class Rules {
    * An earlier version of Keelson may have stored what is invalid now. Its errors do not block other changes. Their
    * paths change when list items move, so such an object may also get any change that the earlier checks accept.
    */
-  private List<FieldError> changed(ObjectNode object, ObjectNode old, Change change) {
-    var errors = errors(object, old, change);
+  private <F extends FieldValue> List<FieldError> changed(
+      Function<FieldValue, F> cursor, ObjectNode object, ObjectNode old, Change<F> change) {
+    var errors = errors(cursor, object, old, change);
     if (errors.isEmpty()) {
       return errors;
     }
-    var stored = new HashSet<>(errors(old, old, change));
-    if (!stored.isEmpty() && lenient().errors(object, old, change).isEmpty()) {
+    var stored = new HashSet<>(errors(cursor, old, old, change));
+    if (!stored.isEmpty() && lenient().errors(cursor, object, old, change).isEmpty()) {
       return List.of();
     }
     // A full list may hide new errors behind the old ones.
@@ -177,11 +180,12 @@ public final class Rules {
     return lenient ? value.lenient() : value;
   }
 
-  private List<FieldError> errors(ObjectNode object, ObjectNode old, Change change) {
+  private <F extends FieldValue> List<FieldError> errors(
+      Function<FieldValue, F> cursor, ObjectNode object, ObjectNode old, Change<F> change) {
     var errors = new ArrayList<FieldError>();
-    var value = value(object, errors);
-    var before = value(old, new ArrayList<>());
-    Metadata.updated(value.at("metadata"), before.at("metadata"));
+    var value = cursor.apply(value(object, errors));
+    var before = cursor.apply(value(old, new ArrayList<>()));
+    Metadata.updated(Metadata.of(value), Metadata.of(before));
     change.on(value, before);
     return errors;
   }

@@ -3,7 +3,7 @@
  *
  * <p>Enter at {@link dev.keelson.orchestrator.rules.Rules}. Objects have been decoded and defaulted; the result is a
  * list of errors, with Kubernetes' messages and paths. Each package below this one has the rules of some kinds; the
- * server's list of kinds assigns them. No state.
+ * server's list of kinds assigns them. The build generates the cursors below {@code fields}. No state.
  *
  * <p>Must not know: storage, HTTP, other objects.
  */

@@ -1,11 +1,12 @@
 package dev.keelson.orchestrator.selector;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
+import dev.keelson.orchestrator.view.MapView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -33,36 +34,32 @@ public record LabelSelector(List<Requirement> requirements) {
    * Of a {@code metav1.LabelSelector}: {@code {matchLabels, matchExpressions}}. Empty, it matches everything. Operators
    * that are not known match nothing; validation refuses them.
    */
-  public static LabelSelector of(JsonNode selector) {
-    var requirements = new ArrayList<>(ofLabels(selector.path("matchLabels")).requirements());
-    requirements.addAll(requirements(selector.path("matchExpressions"), LabelSelector::operator));
+  public static LabelSelector of(dev.keelson.orchestrator.types.meta.v1.LabelSelector selector) {
+    var requirements = new ArrayList<>(ofLabels(selector.matchLabels()).requirements());
+    for (var each : selector.matchExpressions()) {
+      requirements.add(new Requirement(each.key(), operator(each.operator()), each.values()));
+    }
     return new LabelSelector(requirements);
   }
 
   /** Of {@code matchExpressions} or {@code matchFields} in a node selector term, which can also compare numbers. */
-  public static LabelSelector ofNodeSelector(JsonNode expressions) {
-    return new LabelSelector(requirements(expressions, name -> switch (name) {
-      case "Gt" -> Operator.GREATER;
-      case "Lt" -> Operator.LESS;
-      default -> operator(name);
-    }));
-  }
-
-  private static List<Requirement> requirements(JsonNode expressions, Function<String, Operator> operators) {
+  public static LabelSelector ofNodeSelector(List<NodeSelectorRequirement> expressions) {
     var requirements = new ArrayList<Requirement>();
-    for (var expression : expressions) {
-      var values = new ArrayList<String>();
-      expression.path("values").forEach(value -> values.add(value.asText()));
-      requirements.add(new Requirement(expression.path("key").asText(),
-          operators.apply(expression.path("operator").asText()), List.copyOf(values)));
+    for (var each : expressions) {
+      var operator = switch (each.operator()) {
+        case GT -> Operator.GREATER;
+        case LT -> Operator.LESS;
+        default -> operator(each.operatorText());
+      };
+      requirements.add(new Requirement(each.key(), operator, each.values()));
     }
-    return requirements;
+    return new LabelSelector(requirements);
   }
 
   /** Of a plain map, as services and replication controllers have it. */
-  public static LabelSelector ofLabels(JsonNode labels) {
-    return new LabelSelector(labels.properties().stream()
-        .map(label -> new Requirement(label.getKey(), Operator.EQUALS, List.of(label.getValue().asText())))
+  public static LabelSelector ofLabels(Map<String, String> labels) {
+    return new LabelSelector(labels.entrySet().stream()
+        .map(label -> new Requirement(label.getKey(), Operator.EQUALS, List.of(label.getValue())))
         .toList());
   }
 
@@ -91,6 +88,9 @@ public record LabelSelector(List<Requirement> requirements) {
   }
 
   public boolean matches(Map<String, String> labels) {
+    if (labels instanceof MapView<String> view) {
+      return matches(view.json()); // saves two indirect calls for each label
+    }
     for (var requirement : requirements) {
       if (!requirement.matches(labels.get(requirement.key()))) {
         return false;

@@ -9,7 +9,7 @@ import java.util.List;
  * A kind and its view, such as {@code Pod.TYPE}.
  *
  * @param group empty for the core group
- * @param plural the name of its resource, if it has one
+ * @param plural the name of its resource; meaningless for a kind that has none, such as Scale
  */
 public record ObjectType<T extends ApiObject>(
     String group, String version, String plural, String kind, ValueType<T> values) {

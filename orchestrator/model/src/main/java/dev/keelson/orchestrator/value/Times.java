@@ -50,13 +50,18 @@ public final class Times {
       return "";
     }
     // The usual case: it was sent as it is kept.
-    return text.length() == CANONICAL_CHARS && text.endsWith("Z") ? text : seconds(time);
+    return text.length() == CANONICAL_CHARS && text.endsWith("Z") ? text : seconds(inRange(time));
   }
 
   /** As {@link #canonical}, with microseconds. */
   public static String canonicalMicros(String text) {
     var time = parseMicros(text);
-    return time.equals(ZERO) ? "" : micros(time);
+    return time.equals(ZERO) ? "" : micros(inRange(time));
+  }
+
+  /** An offset can move a time into a year that RFC 3339 cannot express. */
+  private static Instant inRange(Instant time) {
+    return ofEpoch(time.getEpochSecond(), time.getNano());
   }
 
   /** From protobuf's Timestamp; the time must be of the years 0 to 9999. */

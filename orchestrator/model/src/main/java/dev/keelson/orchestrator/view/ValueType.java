@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.value.IntOrString;
+import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
@@ -65,8 +66,13 @@ public final class ValueType<T> {
     return new ValueType<>(node -> parser.apply(node.asText("")), value -> TextNode.valueOf(printer.apply(value)));
   }
 
+  /** An invalid time is read as Go's zero time, so that one stored object cannot stop a controller. */
   private static Instant time(String text) {
-    return text.isEmpty() ? Times.ZERO : Times.parse(text);
+    try {
+      return text.isEmpty() ? Times.ZERO : Times.parse(text);
+    } catch (InvalidValue _) {
+      return Times.ZERO; // earlier versions accepted the year -1, and stored it as "00-1"
+    }
   }
 
   public T read(JsonNode node) {

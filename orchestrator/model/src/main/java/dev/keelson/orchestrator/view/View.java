@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *       list or map is empty. An absent scalar is an empty optional where Go has a pointer, and otherwise zero.
  *   <li>{@code hasX()}: whether it is there and not null.
  *   <li>{@code setX(value)} and {@code removeX()}. Setting an absent value removes the field. Structs are not copied.
+ *   <li>{@code setXIfUnset(value)}: sets a default. A string or enumeration is unset if it is absent or empty. Other
+ *       scalars are unset if they are absent, and also if they are zero where Go has no pointer.
  *   <li>{@code editX()}: the struct, list or map, which is created if it is absent.
  *   <li>{@code X_FIELD}: its name, for code that works on any field.
  * </ul>
@@ -102,6 +104,18 @@ public abstract class View {
     }
   }
 
+  protected final <T> void writeIfAbsent(String field, ValueType<T> type, T value) {
+    if (!json.hasNonNull(field)) {
+      write(field, type.write(value));
+    }
+  }
+
+  protected final <T> void writeIfEmpty(String field, ValueType<T> type, T value) {
+    if (isZero(json.path(field))) {
+      write(field, type.write(value));
+    }
+  }
+
   protected final JsonNode ensureObject(String field) {
     return json.get(field) instanceof ObjectNode object ? object : tree().putObject(field);
   }
@@ -112,11 +126,14 @@ public abstract class View {
 
   protected final void removeZeros(String... fields) {
     for (var field : fields) {
-      var value = json.path(field);
-      if (value.isTextual() ? value.textValue().isEmpty() : value.isEmpty() && value.asDouble() == 0) {
+      if (isZero(json.path(field))) {
         tree().remove(field);
       }
     }
+  }
+
+  private static boolean isZero(JsonNode value) {
+    return value.isTextual() ? value.textValue().isEmpty() : value.isEmpty() && value.asDouble() == 0;
   }
 
   @Override

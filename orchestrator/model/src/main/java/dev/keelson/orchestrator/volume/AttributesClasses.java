@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,15 +10,22 @@ public final class AttributesClasses {
   private AttributesClasses() {}
 
   /** That of the spec; empty for none. */
-  public static String wanted(JsonNode volumeOrClaim) {
-    return volumeOrClaim.path("spec").path("volumeAttributesClassName").asText("");
+  public static String wanted(PersistentVolume volume) {
+    return volume.spec().volumeAttributesClassName().orElse("");
   }
 
-  /** That of the spec, and for a claim also the one that its volume has now, and the one that it is changing to. */
-  public static List<String> referenced(JsonNode volumeOrClaim) {
-    var status = volumeOrClaim.path("status");
-    return Stream.of(wanted(volumeOrClaim), status.path("currentVolumeAttributesClassName").asText(""),
-            status.path("modifyVolumeStatus").path("targetVolumeAttributesClassName").asText(""))
+  public static String wanted(PersistentVolumeClaim claim) {
+    return claim.spec().volumeAttributesClassName().orElse("");
+  }
+
+  public static List<String> referenced(PersistentVolume volume) {
+    return wanted(volume).isEmpty() ? List.of() : List.of(wanted(volume));
+  }
+
+  /** That of the spec, the one that the claim's volume has now, and the one that it is changing to. */
+  public static List<String> referenced(PersistentVolumeClaim claim) {
+    return Stream.of(wanted(claim), claim.status().currentVolumeAttributesClassName().orElse(""),
+            claim.status().modifyVolumeStatus().targetVolumeAttributesClassName())
         .filter(name -> !name.isEmpty()).distinct().toList();
   }
 }

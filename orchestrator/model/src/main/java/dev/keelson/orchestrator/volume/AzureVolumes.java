@@ -1,9 +1,13 @@
 package dev.keelson.orchestrator.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.AzureDiskVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.AzureFileVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.CSIPersistentVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.SecretReference;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.List;
 import java.util.Map;
@@ -38,79 +42,83 @@ public final class AzureVolumes {
     return Optional.ofNullable(DRIVERS.get(provisioner));
   }
 
-  /** Whether a pod's volume, or a PersistentVolume's spec, has one of these types. */
-  public static boolean isAzure(JsonNode source) {
-    return source.has("azureDisk") || source.has("azureFile");
+  public static boolean isAzure(Volume volume) {
+    return volume.hasAzureDisk() || volume.hasAzureFile();
+  }
+
+  private static boolean isAzure(PersistentVolumeSpec spec) {
+    return spec.hasAzureDisk() || spec.hasAzureFile();
   }
 
   /** The one of {@link #PLUGINS} that a PersistentVolume's spec has the type of. */
-  public static Optional<String> plugin(JsonNode spec) {
-    return isAzure(spec) ? Optional.of(spec.has("azureDisk") ? DISK_PLUGIN : FILE_PLUGIN) : Optional.empty();
+  public static Optional<String> plugin(PersistentVolumeSpec spec) {
+    return isAzure(spec) ? Optional.of(spec.hasAzureDisk() ? DISK_PLUGIN : FILE_PLUGIN) : Optional.empty();
   }
 
   /** The spec of a PersistentVolume, with {@code csi} instead of the Azure type. */
-  static Optional<JsonNode> persistent(JsonNode volume) {
-    if (!(volume.path("spec") instanceof ObjectNode original) || !isAzure(original)) {
+  static Optional<PersistentVolumeSpec> persistent(PersistentVolume volume) {
+    var original = volume.spec();
+    if (!isAzure(original)) {
       return Optional.empty();
     }
-    var spec = original.deepCopy().remove(List.of("azureDisk", "azureFile"));
-    if (original.has("azureDisk")) {
-      return Optional.of(spec.set("csi", disk(original.path("azureDisk"))));
+    var spec = original.copy().removeAzureDisk().removeAzureFile();
+    if (original.hasAzureDisk()) {
+      return Optional.of(spec.setCsi(disk(original.azureDisk())));
     }
-    var file = original.path("azureFile");
-    var namespace = file.path("secretNamespace").asText(original.path("claimRef").path("namespace").asText(""));
+    var file = original.azureFile();
+    var namespace = file.secretNamespace().orElse(original.claimRef().namespace());
     if (namespace.isEmpty()) {
       throw new InvalidValue("could not find a secret namespace in PersistentVolumeSource or ClaimRef; set"
           + " azureFile.secretNamespace");
     }
-    return Optional.of(spec.set(
-        "csi", share(file, VolumeAnnotations.get(volume, RESOURCE_GROUP), Metadata.name(volume), namespace)));
+    return Optional.of(spec.setCsi(
+        share(AzureFileVolumeSource.of(file.json()), volume.annotation(RESOURCE_GROUP), volume.name(), namespace)));
   }
 
   /** The spec of a PersistentVolume that is equivalent to a pod's volume. */
-  static Optional<JsonNode> inline(JsonNode volume, String namespace) {
+  static Optional<PersistentVolumeSpec> inline(Volume volume, String namespace) {
     if (!isAzure(volume)) {
       return Optional.empty();
     }
-    boolean isDisk = volume.has("azureDisk");
-    var spec = JsonNodeFactory.instance.objectNode();
-    spec.putArray("accessModes").add(isDisk ? "ReadWriteOnce" : "ReadWriteMany");
-    return Optional.of(spec.set("csi", isDisk ? disk(volume.path("azureDisk"))
-        : share(volume.path("azureFile"), "", volume.path("name").asText(""), namespace)));
+    boolean isDisk = volume.hasAzureDisk();
+    var spec = PersistentVolumeSpec.empty().setAccessModes(
+        List.of(isDisk ? PersistentVolumeAccessMode.READ_WRITE_ONCE : PersistentVolumeAccessMode.READ_WRITE_MANY));
+    return Optional.of(spec.setCsi(isDisk ? disk(volume.azureDisk())
+        : share(volume.azureFile(), "", volume.name(), namespace)));
   }
 
-  private static ObjectNode disk(JsonNode disk) {
-    var kind = disk.path("kind").asText("Managed");
+  private static CSIPersistentVolumeSource disk(AzureDiskVolumeSource disk) {
+    var kind = disk.hasKind() ? disk.kindText() : "Managed";
     if (!kind.equalsIgnoreCase("Managed")) {
       throw new InvalidValue("kind(" + kind + ") is not supported in csi migration: " + DISK_DRIVER
           + " serves only managed disks; set azureDisk.kind to Managed, and diskURI to the disk's resource ID");
     }
-    var source = source(DISK_DRIVER, disk.path("diskURI").asText(""), disk);
-    var attributes = source.putObject("volumeAttributes").put("kind", "Managed");
-    if (!disk.path("cachingMode").asText("").isEmpty()) {
-      attributes.set("cachingmode", disk.path("cachingMode"));
+    var source = source(DISK_DRIVER, disk.diskURI(), disk.readOnly().orElse(false));
+    var attributes = source.editVolumeAttributes();
+    attributes.put("kind", "Managed");
+    if (!disk.cachingModeText().isEmpty()) {
+      attributes.put("cachingmode", disk.cachingModeText());
     }
-    if (disk.hasNonNull("fsType")) {
-      attributes.set("fstype", disk.path("fsType"));
-      source.set("fsType", disk.path("fsType"));
-    }
+    disk.fsType().ifPresent(type -> {
+      attributes.put("fstype", type);
+      source.setFsType(type);
+    });
     return source;
   }
 
-  private static ObjectNode share(JsonNode file, String resourceGroup, String volumeName, String secretNamespace) {
-    var secret = file.path("secretName").asText("");
-    var share = file.path("shareName").asText("");
+  private static CSIPersistentVolumeSource share(
+      AzureFileVolumeSource file, String resourceGroup, String volumeName, String secretNamespace) {
+    var secret = file.secretName();
+    var share = file.shareName();
     var generated = ACCOUNT_SECRET.matcher(secret);
     var account = generated.find() ? generated.group(1) : secret;
     var handle = String.join("#", resourceGroup, account, share, volumeName, secretNamespace);
-    var source = source(FILE_DRIVER, handle, file);
-    source.putObject("volumeAttributes").put("sharename", share);
-    source.putObject("nodeStageSecretRef").put("name", secret).put("namespace", secretNamespace);
-    return source;
+    return source(FILE_DRIVER, handle, file.readOnly()).setVolumeAttributes(Map.of("sharename", share))
+        .setNodeStageSecretRef(SecretReference.empty().setName(secret).setNamespace(secretNamespace));
   }
 
-  private static ObjectNode source(String driver, String handle, JsonNode original) {
-    var source = JsonNodeFactory.instance.objectNode().put("driver", driver).put("volumeHandle", handle);
-    return original.path("readOnly").asBoolean() ? source.put("readOnly", true) : source;
+  private static CSIPersistentVolumeSource source(String driver, String handle, boolean readOnly) {
+    var source = CSIPersistentVolumeSource.empty().setDriver(driver).setVolumeHandle(handle);
+    return readOnly ? source.setReadOnly(true) : source;
   }
 }

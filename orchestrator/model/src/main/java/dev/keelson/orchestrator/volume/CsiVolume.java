@@ -1,9 +1,11 @@
 package dev.keelson.orchestrator.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Sha256;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.CSIPersistentVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,9 +15,9 @@ import java.util.function.Function;
  * never attached.
  *
  * @param name of the PersistentVolume; for an inline volume, its handle
- * @param spec a PersistentVolume's spec that has {@code csi}; shared, so it must not be changed
+ * @param volumeSpec a PersistentVolume's spec that has {@code csi}; shared, so it must not be changed
  */
-public record CsiVolume(String name, JsonNode spec, Origin origin) {
+public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin origin) {
   /** The start of every {@link #uniqueName}. */
   public static final String NAME_PREFIX = "kubernetes.io/csi/";
 
@@ -34,10 +36,10 @@ public record CsiVolume(String name, JsonNode spec, Origin origin) {
    *
    * @throws InvalidValue if it cannot be translated
    */
-  public static Optional<CsiVolume> of(JsonNode persistentVolume) {
-    var name = Metadata.name(persistentVolume);
-    var spec = persistentVolume.path("spec");
-    return spec.has("csi") ? Optional.of(new CsiVolume(name, spec, Origin.NATIVE))
+  public static Optional<CsiVolume> of(PersistentVolume persistentVolume) {
+    var name = persistentVolume.name();
+    var spec = persistentVolume.spec();
+    return spec.hasCsi() ? Optional.of(new CsiVolume(name, spec, Origin.NATIVE))
         : AzureVolumes.persistent(persistentVolume).map(csi -> new CsiVolume(name, csi, Origin.TRANSLATED));
   }
 
@@ -46,12 +48,12 @@ public record CsiVolume(String name, JsonNode spec, Origin origin) {
    *
    * @throws InvalidValue if it cannot be translated
    */
-  public static Optional<CsiVolume> inline(JsonNode podVolume, String podNamespace) {
+  public static Optional<CsiVolume> inline(Volume podVolume, String podNamespace) {
     return AzureVolumes.inline(podVolume, podNamespace).map(CsiVolume::ofInlineSpec);
   }
 
   /** As {@link #of}, but empty if it cannot be translated: the agent reports that, when it fails to mount it. */
-  public static Optional<CsiVolume> ofValid(JsonNode persistentVolume) {
+  public static Optional<CsiVolume> ofValid(PersistentVolume persistentVolume) {
     try {
       return of(persistentVolume);
     } catch (InvalidValue _) {
@@ -60,7 +62,7 @@ public record CsiVolume(String name, JsonNode spec, Origin origin) {
   }
 
   /** As {@link #inline}, but empty if it cannot be translated. */
-  public static Optional<CsiVolume> inlineValid(JsonNode podVolume, String podNamespace) {
+  public static Optional<CsiVolume> inlineValid(Volume podVolume, String podNamespace) {
     try {
       return inline(podVolume, podNamespace);
     } catch (InvalidValue _) {
@@ -69,27 +71,27 @@ public record CsiVolume(String name, JsonNode spec, Origin origin) {
   }
 
   /** The volume of a VolumeAttachment; empty if {@code volumes} has no usable PersistentVolume of its name. */
-  public static Optional<CsiVolume> attached(JsonNode attachment, Function<String, Optional<ObjectNode>> volumes) {
-    var source = attachment.path("spec").path("source");
-    return source.has("inlineVolumeSpec") ? Optional.of(ofInlineSpec(source.path("inlineVolumeSpec")))
-        : volumes.apply(source.path("persistentVolumeName").asText("")).flatMap(CsiVolume::ofValid);
+  public static Optional<CsiVolume> attached(
+      VolumeAttachment attachment, Function<String, Optional<PersistentVolume>> volumes) {
+    var source = attachment.spec().source();
+    return source.hasInlineVolumeSpec() ? Optional.of(ofInlineSpec(source.inlineVolumeSpec()))
+        : volumes.apply(source.persistentVolumeName().orElse("")).flatMap(CsiVolume::ofValid);
   }
 
-  private static CsiVolume ofInlineSpec(JsonNode spec) {
-    return new CsiVolume(spec.path("csi").path("volumeHandle").asText(), spec, Origin.INLINE);
+  private static CsiVolume ofInlineSpec(PersistentVolumeSpec spec) {
+    return new CsiVolume(spec.csi().volumeHandle(), spec, Origin.INLINE);
   }
 
-  /** The CSIPersistentVolumeSource. */
-  public JsonNode source() {
-    return spec.path("csi");
+  public CSIPersistentVolumeSource csi() {
+    return volumeSpec.csi();
   }
 
   public String driver() {
-    return source().path("driver").asText("");
+    return csi().driver();
   }
 
   public String handle() {
-    return source().path("volumeHandle").asText("");
+    return csi().volumeHandle();
   }
 
   /** Its name in a node's {@code status.volumesInUse} and {@code status.volumesAttached}. */

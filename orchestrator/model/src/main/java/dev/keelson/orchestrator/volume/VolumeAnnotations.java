@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 
 /** The annotations of volumes and claims with which binder, scheduler and provisioners coordinate. */
@@ -47,12 +45,7 @@ public final class VolumeAnnotations {
 
   private VolumeAnnotations() {}
 
-  /** Empty when absent. */
-  public static String get(JsonNode object, String name) {
-    return object.path("metadata").path("annotations").path(name).asText("");
-  }
-
-  public static void put(ObjectNode object, String name, String value) {
-    Metadata.of(object).withObjectProperty("annotations").put(name, value);
+  public static void put(ApiObject object, String name, String value) {
+    object.editMetadata().editAnnotations().put(name, value);
   }
 }

@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -13,24 +14,23 @@ public final class VolumeMatch {
   private VolumeMatch() {}
 
   /** The volume that was reserved for the claim, if it is large enough and has the right attributes class. */
-  public static Optional<ObjectNode> setAside(ClaimView claim, Collection<ObjectNode> volumes) {
-    return volumes.stream().filter(volume -> !Metadata.isDeleting(volume))
-        .filter(volume -> new VolumeView(volume).isFor(claim))
-        .filter(volume -> new VolumeView(volume).capacity().compareTo(claim.requested()) >= 0)
-        .filter(volume -> new VolumeView(volume).hasAttributesOf(claim))
+  public static Optional<PersistentVolume> setAside(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+    return volumes.stream().filter(volume -> !volume.isDeleting())
+        .filter(volume -> PersistentVolumes.isFor(volume, claim))
+        .filter(volume -> PersistentVolumes.capacity(volume).compareTo(VolumeClaims.requested(claim)) >= 0)
+        .filter(volume -> PersistentVolumes.hasAttributesOf(volume, claim))
         .findFirst();
   }
 
   /** The available volumes that fit, the smallest first, so that larger ones remain for claims that need them. */
-  public static List<ObjectNode> free(ClaimView claim, Collection<ObjectNode> volumes) {
-    var selector = LabelSelector.of(claim.object().path("spec").path("selector"));
+  public static List<PersistentVolume> free(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+    var selector = LabelSelector.of(claim.spec().selector());
     return volumes.stream()
-        .filter(volume -> !Metadata.isDeleting(volume) && new VolumeView(volume).isFree())
-        .filter(volume -> new VolumeView(volume).phase().equals("Available"))
-        .filter(volume -> new VolumeView(volume).mismatch(claim).isEmpty())
-        .filter(volume -> selector.matches(volume.path("metadata").path("labels")))
-        .sorted(Comparator.comparing((ObjectNode volume) -> new VolumeView(volume).capacity())
-            .thenComparing(Metadata::name))
+        .filter(volume -> !volume.isDeleting() && PersistentVolumes.isFree(volume))
+        .filter(volume -> volume.status().phase() == PersistentVolumePhase.AVAILABLE)
+        .filter(volume -> PersistentVolumes.mismatch(volume, claim).isEmpty())
+        .filter(volume -> selector.matches(volume.metadata().labels()))
+        .sorted(Comparator.comparing(PersistentVolumes::capacity).thenComparing(PersistentVolume::name))
         .toList();
   }
 }

@@ -11,6 +11,6 @@ final class ImageNameTest {
       "reg:5000/nginx:2,IfNotPresent", "nginx@sha256:ab,IfNotPresent", "nginx:latest@sha256:ab,Always",
       "Reg.example/a_b/c--d.e__f,Always", "[::1]:5000/nginx,Always", "Nginx,IfNotPresent", "a b:latest,IfNotPresent"})
   void the_tag_decides_whether_to_pull(String image, String policy) {
-    assertEquals(policy, ImageName.pullPolicy(image));
+    assertEquals(policy, ImageName.pullPolicy(image).toString());
   }
 }

@@ -11,7 +11,7 @@ final class PodAmountsTest {
   private static final String HALF = "{'requests': {'cpu': '500m'}}";
 
   private static long cpu(String spec) {
-    return PodAmounts.requests(Specs.json(spec)).get("cpu").milliValue();
+    return PodAmounts.requests(Specs.spec(spec)).get("cpu").milliValue();
   }
 
   private static String container(String cpu) {
@@ -58,7 +58,7 @@ final class PodAmountsTest {
 
   @Test
   void overhead_does_not_create_a_limit() {
-    var spec = Specs.json("{'overhead': {'cpu': '250m', 'memory': '1Mi', 'ephemeral-storage': '1Mi'},"
+    var spec = Specs.spec("{'overhead': {'cpu': '250m', 'memory': '1Mi', 'ephemeral-storage': '1Mi'},"
         + " 'containers': [{'resources': {'limits': {'cpu': '1', 'memory': '0'}}}]}");
     assertEquals("cpu=1250m,memory=0", PodAmounts.limits(spec).text());
   }

@@ -31,7 +31,7 @@ final class QosClassTest {
   @Test
   void init_containers_count_and_ephemeral_containers_do_not() {
     var containers = "'containers': [{'resources': {'limits': {'cpu': '1', 'memory': '1Gi'}}}]";
-    assertEquals(QosClass.BURSTABLE, QosClass.of(Specs.json("{'initContainers': [{}], " + containers + "}")));
-    assertEquals(QosClass.GUARANTEED, QosClass.of(Specs.json("{'ephemeralContainers': [{}], " + containers + "}")));
+    assertEquals(QosClass.BURSTABLE, QosClass.of(Specs.spec("{'initContainers': [{}], " + containers + "}")));
+    assertEquals(QosClass.GUARANTEED, QosClass.of(Specs.spec("{'ephemeralContainers': [{}], " + containers + "}")));
   }
 }

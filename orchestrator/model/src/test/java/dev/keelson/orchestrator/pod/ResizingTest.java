@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.pod;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +21,7 @@ final class ResizingTest {
         "{'spec': {'containers': [{'name': 'c', " + spec + "}]}, 'status': {'containerStatuses': [{'name': 'c', "
             + status + "}]" + conditions)) {
       var pod = Specs.json(text);
-      assertEquals("cpu=" + cpu, PodAmounts.requests(Resizing.effectiveSpec(pod)).text());
+      assertEquals("cpu=" + cpu, PodAmounts.requests(Resizing.effectiveSpec(Pod.of(pod))).text());
       assertEquals(Specs.json(text), pod);
     }
   }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.pod;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,9 +12,13 @@ final class Specs {
   private Specs() {}
 
   /** A spec whose containers have these {@code resources}. */
-  static JsonNode withResources(String... resources) {
-    return json(Stream.of(resources).map(each -> "{'resources': " + each + "}")
+  static PodSpec withResources(String... resources) {
+    return spec(Stream.of(resources).map(each -> "{'resources': " + each + "}")
         .collect(Collectors.joining(",", "{'containers': [", "]}")));
+  }
+
+  static PodSpec spec(String text) {
+    return PodSpec.of(json(text));
   }
 
   static JsonNode json(String text) {

@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.quota;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuotaScope;
+import dev.keelson.orchestrator.types.core.v1.ScopeSelectorOperator;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +18,7 @@ class ClaimMeterTest {
         spec: {volumeAttributesClassName: wanted}
         status: {currentVolumeAttributesClassName: old, modifyVolumeStatus: {targetVolumeAttributesClassName: next}}
         """);
-    assertEquals(counted, new ClaimMeter().isWithin(new Scope("VolumeAttributesClass", "In", List.of(name)), claim));
+    var scope = new Scope(ResourceQuotaScope.VOLUME_ATTRIBUTES_CLASS, ScopeSelectorOperator.IN, List.of(name));
+    assertEquals(counted, new ClaimMeter().isWithin(scope, ApiObject.of(claim)));
   }
 }

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +21,10 @@ final class QuotaCountTest {
     var objects = Map.of("pods", List.of(POD), DeviceMeter.RESOURCE,
         List.of(Yaml.object("{spec: {devices: {requests: [{exactly: {deviceClassName: gpu, count: 3}}]}}}")));
     var deviceClass = Yaml.object("{spec: {extendedResourceName: a.io/gpu}}");
-    return QuotaCount.of(Yaml.object("{spec: {hard: {requests.a.io/gpu: '9'}}}"),
-        resource -> objects.getOrDefault(resource, List.of()),
-        new DeviceLookup(_ -> Optional.of(deviceClass), _ -> servedPod), Instant.EPOCH).text();
+    return QuotaCount.of(ResourceQuota.of(Yaml.object("{spec: {hard: {requests.a.io/gpu: '9'}}}")),
+        resource -> objects.getOrDefault(resource, List.of()).stream().map(ApiObject::of).toList(),
+        new DeviceClaimLookup(_ -> Optional.of(DeviceClass.of(deviceClass)), _ -> servedPod.map(Pod::of)),
+        Instant.EPOCH).text();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.selector;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.List;
@@ -92,7 +93,7 @@ final class SelectorsTest {
 
   @Test
   void objects_hold_selectors_too() {
-    var selector = LabelSelector.of(Yaml.node("""
+    var selector = structured(Yaml.node("""
         matchLabels: {app: web}
         matchExpressions:
         - {key: tier, operator: In, values: [front, back]}
@@ -100,7 +101,7 @@ final class SelectorsTest {
         """));
     assertEquals(true, selector.matches(LABELS));
     assertEquals("app=web,!none,tier in (back,front)", selector.toString());
-    assertEquals(true, LabelSelector.of(Yaml.node("{}")).isEverything());
+    assertEquals(true, structured(Yaml.node("{}")).isEverything());
   }
 
   @ParameterizedTest
@@ -124,5 +125,9 @@ final class SelectorsTest {
   void custom_resources_offer_what_their_definition_names() {
     var fields = SelectableFields.custom(List.of(".spec.color"));
     assertEquals("red", fields.value("spec.color", Yaml.node("{spec: {color: red}}")));
+  }
+
+  private static LabelSelector structured(JsonNode selector) {
+    return LabelSelector.of(dev.keelson.orchestrator.types.meta.v1.LabelSelector.of(selector));
   }
 }

@@ -68,5 +68,8 @@ final class TimesTest {
   void times_beyond_four_digits_of_a_year_are_refused() {
     assertThrows(InvalidValue.class, () -> Times.ofEpoch(Long.MAX_VALUE, 0));
     assertThrows(InvalidValue.class, () -> Times.ofEpoch(YEAR_9999 + 1, 0));
+    assertThrows(InvalidValue.class, () -> Times.canonical("9999-12-31T23:59:59-01:00"));
+    assertThrows(InvalidValue.class, () -> Times.canonical("0000-01-01T00:00:00+01:00"));
+    assertThrows(InvalidValue.class, () -> Times.canonicalMicros("0000-01-01T00:00:00.000000+01:00"));
   }
 }

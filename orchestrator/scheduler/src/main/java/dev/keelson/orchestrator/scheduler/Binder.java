@@ -1,15 +1,13 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Binding;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +28,9 @@ final class Binder {
    *
    * @param ifUnchanged whether only this version of the pod may be bound
    */
-  boolean bind(ObjectNode pod, String node, boolean ifUnchanged) {
+  boolean bind(Pod pod, String node, boolean ifUnchanged) {
     try {
-      client.post(ResourceTypes.PODS, ObjectKey.of(pod), "binding", binding(pod, node, ifUnchanged));
+      client.post(Pod.TYPE, ObjectKey.of(pod), "binding", binding(pod, node, ifUnchanged));
       events.record(pod, EventType.NORMAL, "Scheduled",
           "Successfully assigned " + ObjectKey.of(pod) + " to " + node);
       return true;
@@ -42,14 +40,13 @@ final class Binder {
     }
   }
 
-  private static ObjectNode binding(ObjectNode pod, String node, boolean ifUnchanged) {
-    var binding = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Binding");
-    binding.putObject("metadata").put("name", Metadata.name(pod)).put("namespace", Metadata.namespace(pod))
-        .put("uid", Metadata.uid(pod));
+  private static Binding binding(Pod pod, String node, boolean ifUnchanged) {
+    var binding = Binding.TYPE.create();
+    binding.editMetadata().setName(pod.name()).setNamespace(pod.namespace()).setUid(pod.uid());
     if (ifUnchanged) {
-      Metadata.of(binding).put("resourceVersion", Metadata.resourceVersion(pod));
+      binding.editMetadata().setResourceVersion(pod.metadata().resourceVersion());
     }
-    binding.putObject("target").put("kind", "Node").put("name", node);
+    binding.editTarget().setKind("Node").setName(node);
     return binding;
   }
 }

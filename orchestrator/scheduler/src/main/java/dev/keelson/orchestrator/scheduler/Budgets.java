@@ -1,25 +1,23 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.scheduler.preempt.DisruptionBudget;
 import dev.keelson.orchestrator.selector.LabelSelector;
-import java.util.HashSet;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
 import java.util.List;
+import java.util.Set;
 
-/** Reads disruption budgets from JSON. */
+/** Reads disruption budgets. */
 final class Budgets {
   private Budgets() {}
 
-  static List<DisruptionBudget> of(Indexer budgets) {
+  static List<DisruptionBudget> of(Lister<PodDisruptionBudget> budgets) {
     return budgets.all().stream().map(Budgets::budget).toList();
   }
 
-  private static DisruptionBudget budget(ObjectNode budget) {
-    var going = new HashSet<String>();
-    budget.path("status").path("disruptedPods").fieldNames().forEachRemaining(going::add);
-    return new DisruptionBudget(Metadata.namespace(budget), LabelSelector.of(budget.path("spec").path("selector")),
-        budget.path("status").path("disruptionsAllowed").asInt(0), going);
+  private static DisruptionBudget budget(PodDisruptionBudget budget) {
+    var going = Set.copyOf(budget.status().disruptedPods().keySet());
+    return new DisruptionBudget(budget.namespace(), LabelSelector.of(budget.spec().selector()),
+        budget.status().disruptionsAllowed(), going);
   }
 }

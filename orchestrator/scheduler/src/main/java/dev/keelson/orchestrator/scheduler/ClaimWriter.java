@@ -1,18 +1,17 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
 import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims.Reservation;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimConsumerReference;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimStatus;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +45,8 @@ final class ClaimWriter {
     this.clock = clock;
   }
 
-  static long version(JsonNode claim) {
-    return Long.parseLong(Metadata.resourceVersion(claim));
+  static long version(ResourceClaim claim) {
+    return Long.parseLong(claim.metadata().resourceVersion());
   }
 
   /** One result for each; nothing is written after the first failure. */
@@ -67,7 +66,7 @@ final class ClaimWriter {
       try {
         // Only the server can confirm a reservation that the cache has.
         if (attempt > 0 || PodClaims.isReservedFor(claim, pod)) {
-          claim = client.get(ResourceTypes.RESOURCE_CLAIMS, ObjectKey.of(claim));
+          claim = client.get(ResourceClaim.TYPE, ObjectKey.of(claim));
         }
         if (!isAsDecided(claim, reservation)) {
           break;
@@ -75,7 +74,7 @@ final class ClaimWriter {
         if (!PodClaims.isReservedFor(claim, pod)) {
           claim = reservation.allocation().isPresent() ? protect(claim) : claim;
           writing = true;
-          claim = client.updateStatus(ResourceTypes.RESOURCE_CLAIMS, reserved(claim, pod, reservation));
+          claim = client.updateStatus(ResourceClaim.TYPE, reserved(claim, pod, reservation));
         }
         return new Write(reservation, Outcome.WRITTEN, version(claim));
       } catch (Refusal | Unreachable failed) {
@@ -91,37 +90,35 @@ final class ClaimWriter {
     return new Write(reservation, Outcome.REFUSED, 0);
   }
 
-  private static boolean isAsDecided(ObjectNode claim, Reservation reservation) {
-    return Metadata.uid(claim).equals(Metadata.uid(reservation.claim())) && !Metadata.isDeleting(claim)
-        && claim.path("status").path("allocation").equals(reservation.claim().path("status").path("allocation"));
+  private static boolean isAsDecided(ResourceClaim claim, Reservation reservation) {
+    return claim.uid().equals(reservation.claim().uid()) && !claim.isDeleting()
+        && claim.status().allocation().equals(reservation.claim().status().allocation());
   }
 
-  private ObjectNode protect(ObjectNode claim) {
-    if (Metadata.finalizers(claim).contains(FINALIZER)) {
+  private ResourceClaim protect(ResourceClaim claim) {
+    if (claim.metadata().finalizers().contains(FINALIZER)) {
       return claim;
     }
-    var updated = claim.deepCopy();
-    Metadata.of(updated).withArrayProperty("finalizers").add(FINALIZER);
-    return client.update(ResourceTypes.RESOURCE_CLAIMS, updated);
+    var updated = claim.copy();
+    updated.editMetadata().editFinalizers().add(FINALIZER);
+    return client.update(ResourceClaim.TYPE, updated);
   }
 
-  private ObjectNode reserved(ObjectNode claim, PodInfo pod, Reservation reservation) {
-    var updated = claim.deepCopy();
-    var status = updated.withObjectProperty("status");
+  private ResourceClaim reserved(ResourceClaim claim, PodInfo pod, Reservation reservation) {
+    var updated = claim.copy();
+    var status = updated.editStatus();
     reservation.allocation().ifPresent(allocation ->
-        status.set("allocation", allocation.deepCopy().put("allocationTimestamp", Times.seconds(clock.instant()))));
-    status.withArrayProperty("reservedFor").addObject().put("resource", "pods").put("name", pod.id().name())
-        .put("uid", pod.uid());
+        status.setAllocation(allocation.copy().setAllocationTimestamp(clock.instant())));
+    status.editReservedFor().add(
+        ResourceClaimConsumerReference.empty().setResource("pods").setName(pod.id().name()).setUid(pod.uid()));
     return updated;
   }
 
   /** Frees the devices of a claim, unless a binding of the pod that seemed to fail has succeeded. */
-  void deallocate(ObjectNode claim, PodInfo pod) {
-    var stored = client.get(ResourceTypes.PODS, new ObjectKey(pod.id().namespace(), pod.id().name()));
-    if (stored.path("spec").path("nodeName").asText("").isEmpty()) {
-      var updated = claim.deepCopy();
-      updated.putObject("status");
-      client.updateStatus(ResourceTypes.RESOURCE_CLAIMS, updated);
+  void deallocate(ResourceClaim claim, PodInfo pod) {
+    var stored = client.get(Pod.TYPE, new ObjectKey(pod.id().namespace(), pod.id().name()));
+    if (stored.spec().nodeName().isEmpty()) {
+      client.updateStatus(ResourceClaim.TYPE, claim.copy().setStatus(ResourceClaimStatus.empty()));
     }
   }
 }

@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics.Result;
 import dev.keelson.orchestrator.scheduler.place.Diagnosis;
 import dev.keelson.orchestrator.scheduler.place.Placement;
@@ -27,6 +25,9 @@ import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class Cycle implements AutoCloseable {
   private final SchedulingQueue queue;
   private final Inbox inbox;
   private final ClusterObjects clusterObjects;
-  private final Indexer budgets;
+  private final Lister<PodDisruptionBudget> budgets;
   private final Map<String, Profile> profiles;
   private final AsyncRequests asyncRequests = new AsyncRequests();
   private final VolumeBinder volumes;
@@ -63,12 +64,12 @@ final class Cycle implements AutoCloseable {
     deviceObjects = new InformedDevices(informers, dependencies.clock());
     devices = new DeviceBinder(dependencies.client(), dependencies.clock(), deviceObjects);
     clusterObjects = new InformedCluster(informers, known, deviceObjects);
-    volumes = new VolumeBinder(dependencies.client(), known, informers.of(ResourceTypes.NODES));
+    volumes = new VolumeBinder(dependencies.client(), known, informers.of(Node.TYPE));
     this.profiles = Map.copyOf(profiles);
-    budgets = informers.of(ResourceTypes.POD_DISRUPTION_BUDGETS);
+    budgets = informers.of(PodDisruptionBudget.TYPE);
     reporter = new Reporter(dependencies.client(), dependencies.clock());
     binder = new Binder(dependencies.client(), dependencies.events());
-    evictions = new Evictions(dependencies.client(), informers.of(ResourceTypes.PODS), reporter, dependencies.events());
+    evictions = new Evictions(dependencies.client(), informers.of(Pod.TYPE), reporter, dependencies.events());
   }
 
   @Override
@@ -76,7 +77,7 @@ final class Cycle implements AutoCloseable {
     asyncRequests.close();
   }
 
-  void schedule(PodInfo waiting, ObjectNode object) throws InterruptedException {
+  void schedule(PodInfo waiting, Pod object) throws InterruptedException {
     var pod = waiting.nominatedFor(state.nominatedNode(waiting.uid()).orElse(""));
     var profile = profiles.get(Observation.schedulerName(object));
     if (profile == null) {
@@ -118,7 +119,7 @@ final class Cycle implements AutoCloseable {
   }
 
   /** The pod's next attempt allocates the claim like any other. */
-  private void writeClaim(PodInfo pod, ObjectNode object, Optional<ExtendedClaim> claim) throws InterruptedException {
+  private void writeClaim(PodInfo pod, Pod object, Optional<ExtendedClaim> claim) throws InterruptedException {
     ended(queue.handedOut(pod.uid()), object, Result.UNSCHEDULABLE);
     queue.retry(pod.uid(), dependencies.clock().instant());
     var writer = new ExtendedClaimWriter(dependencies.client(), dependencies.events());
@@ -183,7 +184,7 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  private void go(PodInfo pod, ObjectNode object, NodeInfo node) throws InterruptedException {
+  private void go(PodInfo pod, Pod object, NodeInfo node) throws InterruptedException {
     var claims = VolumeChoice.waiting(pod, clusterObjects);
     if (claims.isEmpty()) {
       state.assume(pod, node.name());
@@ -213,7 +214,7 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  private Duration bindTimeout(ObjectNode pod) {
+  private Duration bindTimeout(Pod pod) {
     return Optional.ofNullable(profiles.get(Observation.schedulerName(pod))).stream()
         .flatMap(profile -> profile.filters().stream()).filter(VolumeBinding.class::isInstance)
         .map(filter -> ((VolumeBinding) filter).bindTimeout()).findFirst().orElse(VolumeBinding.USUAL_TIMEOUT);
@@ -235,7 +236,7 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  private void bind(PodInfo pod, ObjectNode object, String node) throws InterruptedException {
+  private void bind(PodInfo pod, Pod object, String node) throws InterruptedException {
     // The watch may report the binding before the response arrives, and then the queue no longer has the pod.
     var queued = queue.handedOut(pod.uid());
     // An earlier attempt may still be changing the claim in the pod's status.
@@ -251,7 +252,7 @@ final class Cycle implements AutoCloseable {
     });
   }
 
-  private void failed(PodInfo pod, ObjectNode object, String node) {
+  private void failed(PodInfo pod, Pod object, String node) {
     ended(queue.handedOut(pod.uid()), object, Result.ERROR);
     settle(pod, node, false);
   }
@@ -270,7 +271,7 @@ final class Cycle implements AutoCloseable {
     queue.retry(pod.uid(), now);
   }
 
-  private void refuse(PodInfo pod, ObjectNode object, Snapshot snapshot, Profile profile, Diagnosis diagnosis,
+  private void refuse(PodInfo pod, Pod object, Snapshot snapshot, Profile profile, Diagnosis diagnosis,
       RandomChoice randomChoice) throws InterruptedException {
     ended(queue.handedOut(pod.uid()), object, Result.UNSCHEDULABLE);
     queue.refuse(pod.uid(), diagnosis.filters(), dependencies.clock().instant());
@@ -296,12 +297,12 @@ final class Cycle implements AutoCloseable {
   }
 
   /** An attempt starts when the queue returns the pod, and is counted before the pod is added again or removed. */
-  private void ended(Optional<QueuedPod> queued, ObjectNode object, Result result) {
+  private void ended(Optional<QueuedPod> queued, Pod object, Result result) {
     queued.map(QueuedPod::tried).ifPresent(since -> dependencies.metrics().attempted(
         Observation.schedulerName(object), result, Duration.between(since, dependencies.clock().instant())));
   }
 
-  private void report(ObjectNode pod, String message, Optional<String> nominatedNode) throws InterruptedException {
+  private void report(Pod pod, String message, Optional<String> nominatedNode) throws InterruptedException {
     asyncRequests.send(() -> {
       try {
         reporter.unschedulable(pod, message, nominatedNode);

@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.scheduler.ClaimWriter.Outcome;
 import dev.keelson.orchestrator.scheduler.ClaimWriter.Write;
@@ -11,6 +9,8 @@ import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
 import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims.Reservation;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,7 +43,7 @@ final class DeviceBinder {
   private record Unseen(Write write, Instant sent) {}
 
   /** A pod that is assumed on a node. */
-  record Assignment(PodInfo pod, ObjectNode object, NodeInfo node) {}
+  record Assignment(PodInfo pod, Pod object, NodeInfo node) {}
 
   private record Wait(Assignment assignment, List<Write> writes, Instant end) {}
 
@@ -52,7 +52,7 @@ final class DeviceBinder {
    *
    * @param abandoned claims whose devices were not prepared in time
    */
-  record Ended(Assignment assignment, boolean ready, List<ObjectNode> abandoned) {}
+  record Ended(Assignment assignment, boolean ready, List<ResourceClaim> abandoned) {}
 
   DeviceBinder(ApiClient client, InstantSource clock, InformedDevices devices) {
     this.client = client;
@@ -66,10 +66,10 @@ final class DeviceBinder {
    * compared with the server once.
    */
   boolean isCurrent() {
-    current = current || (devices.isSynced() && client.list(ResourceTypes.RESOURCE_CLAIMS, Selection.ALL).items()
-        .stream().filter(claim -> claim.path("status").has("allocation")).allMatch(claim -> devices.current(claim)
+    current = current || (devices.isSynced() && client.list(ResourceClaim.TYPE, Selection.ALL)
+        .stream().filter(claim -> claim.status().hasAllocation()).allMatch(claim -> devices.current(claim)
             .filter(cached -> ClaimWriter.version(cached) >= ClaimWriter.version(claim)
-                || cached.path("status").path("allocation").equals(claim.path("status").path("allocation")))
+                || cached.status().allocation().equals(claim.status().allocation()))
             .isPresent()));
     return current;
   }
@@ -80,7 +80,7 @@ final class DeviceBinder {
     return () -> writer.reserve(pod, reservations);
   }
 
-  Runnable deallocation(ObjectNode claim, PodInfo pod) {
+  Runnable deallocation(ResourceClaim claim, PodInfo pod) {
     return () -> writer.deallocate(claim, pod);
   }
 
@@ -109,7 +109,7 @@ final class DeviceBinder {
         each.remove();
         devices.forget(claim);
         current &= seen;
-        freed |= cached.filter(object -> object.path("status").has("allocation")).isEmpty();
+        freed |= cached.filter(object -> object.status().hasAllocation()).isEmpty();
       }
     }
     return freed;

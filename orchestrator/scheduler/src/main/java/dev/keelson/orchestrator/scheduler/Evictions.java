@@ -1,50 +1,48 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.scheduler.preempt.PreemptionPlan;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Executes a preemption: sets a condition on the victims, then deletes them. */
 final class Evictions {
   private final ApiClient client;
-  private final Indexer pods;
+  private final Lister<Pod> pods;
   private final Reporter reporter;
   private final EventRecorder events;
 
-  Evictions(ApiClient client, Indexer pods, Reporter reporter, EventRecorder events) {
+  Evictions(ApiClient client, Lister<Pod> pods, Reporter reporter, EventRecorder events) {
     this.client = client;
     this.pods = pods;
     this.reporter = reporter;
     this.events = events;
   }
 
-  void carryOut(PreemptionPlan.Evict plan, ObjectNode preemptor) {
+  void carryOut(PreemptionPlan.Evict plan, Pod preemptor) {
     for (var preemptionEnded : plan.preemptionEnded()) {
       reporter.preemptionEnded(key(preemptionEnded.id()));
     }
     for (var victim : plan.victims()) {
-      pods.get(key(victim.id())).filter(pod -> Metadata.uid(pod).equals(victim.uid()))
-          .filter(pod -> !Metadata.isDeleting(pod)).ifPresent(pod -> evict(pod, preemptor, plan.node()));
+      pods.get(key(victim.id())).filter(pod -> pod.uid().equals(victim.uid()))
+          .filter(pod -> !pod.isDeleting()).ifPresent(pod -> evict(pod, preemptor, plan.node()));
     }
   }
 
-  private void evict(ObjectNode victim, ObjectNode preemptor, String node) {
+  private void evict(Pod victim, Pod preemptor, String node) {
     try {
       reporter.disrupted(victim, Observation.schedulerName(preemptor)
           + ": preempting to accommodate a higher priority pod");
-      client.delete(ResourceTypes.PODS, ObjectKey.of(victim), Deletion.usual().ifUid(Metadata.uid(victim)));
+      client.delete(Pod.TYPE, ObjectKey.of(victim), Deletion.usual().ifUid(victim.uid()));
       events.record(victim, EventType.NORMAL, "Preempted",
-          "Preempted by pod " + Metadata.uid(preemptor) + " on node " + node);
+          "Preempted by pod " + preemptor.uid() + " on node " + node);
     } catch (Refusal refused) {
       // It has gone by itself.
       if (refused.reason() != Reason.NOT_FOUND) {

@@ -1,11 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
@@ -14,34 +11,34 @@ import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.Requirement;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads services, owners, namespaces, volumes and devices from informers. */
 final class InformedCluster implements ClusterObjects {
-  private final Indexer services;
-  private final Indexer namespaces;
+  private final Lister<Service> services;
+  private final Lister<Namespace> namespaces;
   private final InformedVolumes volumes;
   private final Optional<DeviceObjects> devices;
-
-  /** Those that own pods and select them, by kind. */
-  private final Map<String, Indexer> owners;
+  private final Lister<ReplicaSet> replicaSets;
+  private final Lister<StatefulSet> statefulSets;
+  private final Lister<ReplicationController> controllers;
 
   InformedCluster(Informers informers, InformedVolumes volumes, InformedDevices devices) {
     this.devices = Optional.of(devices);
     this.volumes = volumes;
-    services = informers.of(ResourceTypes.SERVICES);
-    namespaces = informers.of(ResourceTypes.NAMESPACES);
-    var byKind = new HashMap<String, Indexer>();
-    for (ResourceType type : List.of(ResourceTypes.REPLICA_SETS, ResourceTypes.STATEFUL_SETS,
-        ResourceTypes.REPLICATION_CONTROLLERS)) {
-      byKind.put(type.apiVersion() + " " + type.kind(), informers.of(type));
-    }
-    owners = Map.copyOf(byKind);
+    services = informers.of(Service.TYPE);
+    namespaces = informers.of(Namespace.TYPE);
+    replicaSets = informers.of(ReplicaSet.TYPE);
+    statefulSets = informers.of(StatefulSet.TYPE);
+    controllers = informers.of(ReplicationController.TYPE);
   }
 
   /** What all services that mean the pod, and its owner, select by. */
@@ -50,32 +47,31 @@ final class InformedCluster implements ClusterObjects {
     var id = pod.id();
     var requirements = new ArrayList<Requirement>();
     for (var service : services.inNamespace(id.namespace())) {
-      var selector = service.path("spec").path("selector");
+      var selector = service.spec().selector();
       if (!selector.isEmpty() && isPartOf(selector, id.labels())) {
         requirements.addAll(LabelSelector.ofLabels(selector).requirements());
       }
     }
-    id.owner().ifPresent(owner -> requirements.addAll(selectorOf(id.namespace(), owner)));
+    id.owner().flatMap(owner -> selectorOf(id.namespace(), owner))
+        .ifPresent(selector -> requirements.addAll(selector.requirements()));
     return requirements.isEmpty()
         ? Optional.empty() : Optional.of(new LabelSelector(requirements.stream().distinct().toList()));
   }
 
-  private List<Requirement> selectorOf(String namespace, PodId.Owner owner) {
-    var indexer = owners.get(owner.apiVersion() + " " + owner.kind());
-    var object = indexer == null
-        ? Optional.<JsonNode>empty() : indexer.get(new ObjectKey(namespace, owner.name())).map(JsonNode.class::cast);
-    var selector = object.map(each -> each.path("spec").path("selector"));
-    if (selector.isEmpty()) {
-      return List.of();
-    }
-    // Replication controllers have a plain map.
-    var isPlain = owner.kind().equals(ResourceTypes.REPLICATION_CONTROLLERS.kind());
-    return (isPlain ? LabelSelector.ofLabels(selector.get()) : LabelSelector.of(selector.get())).requirements();
+  private Optional<LabelSelector> selectorOf(String namespace, PodId.Owner owner) {
+    var key = new ObjectKey(namespace, owner.name());
+    return switch (owner.apiVersion() + " " + owner.kind()) {
+      case "apps/v1 ReplicaSet" -> replicaSets.get(key).map(set -> LabelSelector.of(set.spec().selector()));
+      case "apps/v1 StatefulSet" -> statefulSets.get(key).map(set -> LabelSelector.of(set.spec().selector()));
+      case "v1 ReplicationController" ->
+          controllers.get(key).map(controller -> LabelSelector.ofLabels(controller.spec().selector()));
+      default -> Optional.empty();
+    };
   }
 
-  private static boolean isPartOf(JsonNode selector, Map<String, String> labels) {
-    for (var wanted : selector.properties()) {
-      if (!wanted.getValue().asText().equals(labels.get(wanted.getKey()))) {
+  private static boolean isPartOf(Map<String, String> selector, Map<String, String> labels) {
+    for (var wanted : selector.entrySet()) {
+      if (!wanted.getValue().equals(labels.get(wanted.getKey()))) {
         return false;
       }
     }
@@ -84,10 +80,7 @@ final class InformedCluster implements ClusterObjects {
 
   @Override
   public Map<String, String> namespaceLabels(String namespace) {
-    var labels = new HashMap<String, String>();
-    namespaces.get(ObjectKey.of(namespace)).ifPresent(object -> object.path("metadata").path("labels").properties()
-        .forEach(label -> labels.put(label.getKey(), label.getValue().asText())));
-    return labels;
+    return namespaces.get(ObjectKey.of(namespace)).orElse(Namespace.ABSENT).metadata().labels();
   }
 
   @Override

@@ -1,15 +1,15 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.Informers;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +22,14 @@ import org.jspecify.annotations.Nullable;
  * the scheduling thread.
  */
 final class InformedDevices implements DeviceObjects {
-  static final List<ResourceType> TYPES =
-      List.of(ResourceTypes.RESOURCE_CLAIMS, ResourceTypes.RESOURCE_SLICES, ResourceTypes.DEVICE_CLASSES);
+  static final List<ObjectType<?>> TYPES = List.of(ResourceClaim.TYPE, ResourceSlice.TYPE, DeviceClass.TYPE);
 
   private final Informers informers;
   private final InstantSource clock;
   private final Selectors selectors = new Selectors();
 
   /** Allocations by the uid of their claim. */
-  private final Map<String, JsonNode> assumed = new HashMap<>();
+  private final Map<String, AllocationResult> assumed = new HashMap<>();
 
   private @Nullable Inventory inventory;
 
@@ -45,18 +44,18 @@ final class InformedDevices implements DeviceObjects {
   }
 
   /** From now on, the devices count as allocated. */
-  void assume(ObjectNode claim, JsonNode allocation) {
-    assumed.put(Metadata.uid(claim), allocation);
+  void assume(ResourceClaim claim, AllocationResult allocation) {
+    assumed.put(claim.uid(), allocation);
   }
 
-  void forget(ObjectNode claim) {
-    assumed.remove(Metadata.uid(claim));
+  void forget(ResourceClaim claim) {
+    assumed.remove(claim.uid());
   }
 
   /** The same object as the informer has it now; empty if it has been deleted. */
-  Optional<ObjectNode> current(ObjectNode claim) {
-    return informers.of(ResourceTypes.RESOURCE_CLAIMS).get(ObjectKey.of(claim))
-        .filter(cached -> Metadata.uid(cached).equals(Metadata.uid(claim)));
+  Optional<ResourceClaim> current(ResourceClaim claim) {
+    return informers.of(ResourceClaim.TYPE).get(ObjectKey.of(claim))
+        .filter(cached -> cached.uid().equals(claim.uid()));
   }
 
   boolean isSynced() {
@@ -64,35 +63,35 @@ final class InformedDevices implements DeviceObjects {
   }
 
   @Override
-  public Optional<ObjectNode> resourceClaim(String namespace, String name) {
-    return informers.of(ResourceTypes.RESOURCE_CLAIMS).get(new ObjectKey(namespace, name));
+  public Optional<ResourceClaim> resourceClaim(String namespace, String name) {
+    return informers.of(ResourceClaim.TYPE).get(new ObjectKey(namespace, name));
   }
 
   @Override
-  public boolean isBeingAllocated(ObjectNode claim) {
-    return assumed.containsKey(Metadata.uid(claim));
+  public boolean isBeingAllocated(ResourceClaim claim) {
+    return assumed.containsKey(claim.uid());
   }
 
   @Override
-  public List<JsonNode> allocations() {
+  public List<AllocationResult> allocations() {
     var byUid = new HashMap<>(assumed);
-    for (var claim : informers.of(ResourceTypes.RESOURCE_CLAIMS).all()) {
-      if (claim.path("status").has("allocation")) {
-        byUid.put(Metadata.uid(claim), claim.path("status").path("allocation"));
+    for (var claim : informers.of(ResourceClaim.TYPE).all()) {
+      if (claim.status().hasAllocation()) {
+        byUid.put(claim.uid(), claim.status().allocation());
       }
     }
     return List.copyOf(byUid.values());
   }
 
   @Override
-  public List<ObjectNode> classes() {
-    return informers.of(ResourceTypes.DEVICE_CLASSES).all();
+  public List<DeviceClass> classes() {
+    return informers.of(DeviceClass.TYPE).all();
   }
 
   @Override
   public Inventory inventory() {
     if (inventory == null) {
-      inventory = new Inventory(informers.of(ResourceTypes.RESOURCE_SLICES).all());
+      inventory = new Inventory(informers.of(ResourceSlice.TYPE).all());
     }
     return inventory;
   }

@@ -1,17 +1,22 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSINode;
+import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
 import dev.keelson.orchestrator.volume.CsiVolume;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.VolumeMatch;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,32 +29,32 @@ import java.util.stream.Collectors;
  * thread.
  */
 final class InformedVolumes {
-  private final Indexer claims;
-  private final Indexer volumes;
-  private final Indexer classes;
-  private final Indexer csiNodes;
-  private final Indexer drivers;
-  private final Indexer capacities;
-  private final Indexer attachments;
+  private final Lister<PersistentVolumeClaim> claims;
+  private final Lister<PersistentVolume> volumes;
+  private final Lister<StorageClass> classes;
+  private final Lister<CSINode> csiNodes;
+  private final Lister<CSIDriver> drivers;
+  private final Lister<CSIStorageCapacity> capacities;
+  private final Lister<VolumeAttachment> attachments;
 
   /** Volumes that were promised to claims, until that is seen in them. */
   private final Map<String, ObjectKey> promised = new HashMap<>();
 
   InformedVolumes(Informers informers) {
-    claims = informers.of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
-    volumes = informers.of(ResourceTypes.PERSISTENT_VOLUMES);
-    classes = informers.of(ResourceTypes.STORAGE_CLASSES);
-    csiNodes = informers.of(ResourceTypes.CSI_NODES);
-    drivers = informers.of(ResourceTypes.CSI_DRIVERS);
-    capacities = informers.of(ResourceTypes.CSI_STORAGE_CAPACITIES);
-    attachments = informers.of(ResourceTypes.VOLUME_ATTACHMENTS);
+    claims = informers.of(PersistentVolumeClaim.TYPE);
+    volumes = informers.of(PersistentVolume.TYPE);
+    classes = informers.of(StorageClass.TYPE);
+    csiNodes = informers.of(CSINode.TYPE);
+    drivers = informers.of(CSIDriver.TYPE);
+    capacities = informers.of(CSIStorageCapacity.TYPE);
+    attachments = informers.of(VolumeAttachment.TYPE);
   }
 
-  Optional<ObjectNode> claimObject(ObjectKey key) {
+  Optional<PersistentVolumeClaim> claimObject(ObjectKey key) {
     return claims.get(key);
   }
 
-  Optional<ObjectNode> volumeObject(String name) {
+  Optional<PersistentVolume> volumeObject(String name) {
     return volumes.get(ObjectKey.of(name));
   }
 
@@ -67,27 +72,28 @@ final class InformedVolumes {
     if (found.isEmpty()) {
       return new Claim.Missing();
     }
-    var claim = new ClaimView(found.get());
-    if (Metadata.isDeleting(claim.object())) {
+    var claim = found.get();
+    if (claim.isDeleting()) {
       return new Claim.Deleting();
     }
-    return switch (claim.phase()) {
-      case "Lost" -> new Claim.Lost(claim.volume());
-      case "Bound" -> volumes.get(ObjectKey.of(claim.volume()))
-          .<Claim>map(volume -> new Claim.Bound(VolumeReader.read(volume))).orElse(new Claim.Lost(claim.volume()));
-      default -> classes.get(ObjectKey.of(claim.storageClass()))
-          .filter(each -> each.path("volumeBindingMode").asText("").equals("WaitForFirstConsumer"))
-          .filter(_ -> claim.volume().isEmpty())
+    var volumeName = claim.spec().volumeName();
+    return switch (claim.status().phase()) {
+      case LOST -> new Claim.Lost(volumeName);
+      case BOUND -> volumeObject(volumeName)
+          .<Claim>map(volume -> new Claim.Bound(VolumeReader.read(volume))).orElse(new Claim.Lost(volumeName));
+      default -> classes.get(ObjectKey.of(VolumeClaims.storageClass(claim)))
+          .filter(each -> each.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)
+          .filter(_ -> volumeName.isEmpty())
           .<Claim>map(storage -> waiting(key, claim, storage)).orElse(new Claim.Unbound());
     };
   }
 
-  private Claim.Waiting waiting(ObjectKey key, ClaimView claim, ObjectNode storageClass) {
+  private Claim.Waiting waiting(ObjectKey key, PersistentVolumeClaim claim, StorageClass storageClass) {
     var setAside = VolumeMatch.setAside(claim, volumes.all());
     var suitable = setAside.isPresent() ? setAside.stream().toList() : VolumeMatch.free(claim, volumes.all());
-    var free = suitable.stream().filter(volume -> isFor(key, Metadata.name(volume))).map(VolumeReader::read).toList();
-    return new Claim.Waiting(free, VolumeReader.topologies(storageClass),
-        VolumeReader.provisioner(storageClass), claim.requested().value(), claim.selectedNode());
+    var free = suitable.stream().filter(volume -> isFor(key, volume.name())).map(VolumeReader::read).toList();
+    return new Claim.Waiting(free, VolumeReader.topologies(storageClass), VolumeReader.provisioner(storageClass),
+        VolumeClaims.requested(claim).value(), VolumeClaims.selectedNode(claim));
   }
 
   private boolean isFor(ObjectKey claim, String volume) {
@@ -95,27 +101,24 @@ final class InformedVolumes {
   }
 
   boolean isExclusive(ObjectKey claim) {
-    return claims.get(claim).stream().flatMap(object -> object.path("spec").path("accessModes").valueStream())
-        .map(JsonNode::asText).anyMatch("ReadWriteOncePod"::equals);
+    return claims.get(claim).stream()
+        .anyMatch(object -> object.spec().accessModes().contains(PersistentVolumeAccessMode.READ_WRITE_ONCE_POD));
   }
 
   /** Binding takes several writes, and the volume's informer may lag. The claim counts all that time. */
   Optional<Attachment> attachment(ObjectKey key) {
-    return claims.get(key).map(ClaimView::new).flatMap(claim -> {
-      var volume = volumeObject(claim.volume());
+    return claims.get(key).flatMap(claim -> {
+      var volume = volumeObject(claim.spec().volumeName());
       return volume.isPresent() ? VolumeReader.attachment(volume.get())
-          : classes.get(ObjectKey.of(claim.storageClass()))
+          : classes.get(ObjectKey.of(VolumeClaims.storageClass(claim)))
               .map(storageClass -> new Attachment(VolumeReader.provisioner(storageClass), key.toString()));
     });
   }
 
   Map<String, Integer> attachmentsMax(String node) {
     var most = new HashMap<String, Integer>();
-    csiNodes.get(ObjectKey.of(node)).ifPresent(object -> object.path("spec").path("drivers").forEach(driver -> {
-      if (driver.path("allocatable").has("count")) {
-        most.put(driver.path("name").asText(), driver.path("allocatable").path("count").asInt());
-      }
-    }));
+    csiNodes.get(ObjectKey.of(node)).ifPresent(object -> object.spec().drivers().forEach(driver ->
+        driver.allocatable().count().ifPresent(count -> most.put(driver.name(), count))));
     return most;
   }
 
@@ -127,10 +130,10 @@ final class InformedVolumes {
 
   /** Drivers publish capacities only for the classes that name them, so the provisioner is not translated here. */
   VolumeTopology capacityFor(ObjectKey key) {
-    return claims.get(key).map(ClaimView::new)
-        .filter(claim -> classes.get(ObjectKey.of(claim.storageClass()))
-            .flatMap(storageClass -> drivers.get(ObjectKey.of(storageClass.path("provisioner").asText(""))))
-            .filter(driver -> driver.path("spec").path("storageCapacity").asBoolean()).isPresent())
+    return claims.get(key)
+        .filter(claim -> classes.get(ObjectKey.of(VolumeClaims.storageClass(claim)))
+            .flatMap(storageClass -> drivers.get(ObjectKey.of(storageClass.provisioner())))
+            .filter(driver -> driver.spec().storageCapacity().orElse(false)).isPresent())
         .map(claim -> VolumeReader.capacity(claim, capacities.all())).orElse(VolumeTopology.EVERYWHERE);
   }
 }

@@ -2,12 +2,9 @@ package dev.keelson.orchestrator.scheduler;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.informer.Informers;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.scheduler.explain.Explainer;
 import dev.keelson.orchestrator.scheduler.explain.Explanation;
 import dev.keelson.orchestrator.scheduler.explain.Explanation.State;
@@ -22,6 +19,9 @@ import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.status.Remedy;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSchedulingGate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -54,10 +54,10 @@ public final class LiveExplainer implements AutoCloseable {
    * @param seesCluster whether the user may list nodes and the pods of all namespaces
    * @throws Refusal 429 if too many requests wait, 503 if the cluster's state cannot be read in time
    */
-  public Explanation explain(ObjectNode object, boolean seesCluster) throws InterruptedException {
+  public Explanation explain(Pod object, boolean seesCluster) throws InterruptedException {
     var pod = PodReader.read(object);
     var own = new Remedy.Target("Pod", pod.id().namespace(), pod.id().name());
-    var gates = object.path("spec").path("schedulingGates").findValues("name").stream().map(JsonNode::asText).toList();
+    var gates = object.spec().schedulingGates().stream().map(PodSchedulingGate::name).toList();
     if (!gates.isEmpty()) {
       return Explanation.of(State.BLOCKED, "Scheduling gates hold this pod back",
           List.of("The scheduler ignores a pod until all of its gates are removed: " + String.join(", ", gates) + "."),
@@ -92,8 +92,8 @@ public final class LiveExplainer implements AutoCloseable {
   private Snapshot snapshot(PodInfo explained) throws InterruptedException {
     var open = informers == null ? pool.open() : informers;
     informers = open;
-    var nodes = open.of(ResourceTypes.NODES);
-    var pods = open.of(ResourceTypes.PODS);
+    var nodes = open.of(Node.TYPE);
+    var pods = open.of(Pod.TYPE);
     // An explanation should not depend on the load of this server, so only its steps limit the search for devices.
     var devices = new InformedDevices(open, InstantSource.fixed(Instant.EPOCH));
     var cluster = new InformedCluster(open, new InformedVolumes(open), devices);
@@ -107,7 +107,7 @@ public final class LiveExplainer implements AutoCloseable {
     }
     var state = new ClusterState();
     nodes.all().forEach(node -> state.put(NodeReader.read(node)));
-    pods.all().stream().filter(pod -> !PodPhase.isEnded(pod)).map(PodReader::read)
+    pods.all().stream().filter(pod -> !PodPhases.isEnded(pod)).map(PodReader::read)
         .filter(pod -> !pod.uid().equals(explained.uid())).forEach(pod -> {
           if (!pod.placement().node().isEmpty()) {
             state.put(pod);

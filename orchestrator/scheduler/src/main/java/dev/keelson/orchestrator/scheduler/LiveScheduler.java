@@ -1,20 +1,30 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.scheduler.queue.QueuedPod;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.CSINode;
+import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,9 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class LiveScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveScheduler.class);
 
-  private static final List<ResourceType> VOLUME_TYPES = List.of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS,
-      ResourceTypes.PERSISTENT_VOLUMES, ResourceTypes.STORAGE_CLASSES, ResourceTypes.CSI_NODES,
-      ResourceTypes.CSI_DRIVERS, ResourceTypes.CSI_STORAGE_CAPACITIES);
+  private static final List<ObjectType<?>> VOLUME_TYPES = List.of(PersistentVolumeClaim.TYPE, PersistentVolume.TYPE,
+      StorageClass.TYPE, CSINode.TYPE, CSIDriver.TYPE, CSIStorageCapacity.TYPE);
   private static final Change.DevicesChanged ANY_DEVICES = new Change.DevicesChanged(Optional.empty());
 
   private final Inbox inbox = new Inbox();
@@ -42,7 +51,7 @@ public final class LiveScheduler implements AutoCloseable {
   private final SchedulingQueue queue;
   private final Observation observation;
   private final Cycle cycle;
-  private final Indexer pods;
+  private final Lister<Pod> pods;
   private final Thread thread;
 
   /** To the world outside. */
@@ -54,9 +63,9 @@ public final class LiveScheduler implements AutoCloseable {
     this.metrics = dependencies.metrics();
     var state = new ClusterState();
     queue = new SchedulingQueue(new Backoff(configuration.backoffMin(), configuration.backoffMax()));
-    pods = informers.of(ResourceTypes.PODS);
+    pods = informers.of(Pod.TYPE);
     var profiles = configuration.profiles();
-    observation = new Observation(pods, informers.of(ResourceTypes.NODES), state, queue, profiles::containsKey);
+    observation = new Observation(pods, informers.of(Node.TYPE), state, queue, profiles::containsKey);
     cycle = new Cycle(dependencies, state, queue, inbox, informers, profiles);
     // Without the informers for devices: an older server forbids them, and other pods must not wait for that.
     var synced = informers.synced();
@@ -73,30 +82,31 @@ public final class LiveScheduler implements AutoCloseable {
   }
 
   private void listen(Informers informers) {
-    informers.listen(ResourceTypes.PODS, (before, after) -> enqueue(before, after, Inbox.Item.Pod::new));
-    informers.listen(ResourceTypes.NODES, (before, after) -> enqueue(before, after, Inbox.Item.Node::new));
+    informers.listen(Pod.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Pod::new));
+    informers.listen(Node.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Node::new));
     for (var type : VOLUME_TYPES) {
       informers.listen(type, (_, _) -> inbox.put(new Inbox.Item.Volumes()));
     }
-    informers.listen(ResourceTypes.VOLUME_ATTACHMENTS, (_, after) -> {
+    informers.listen(VolumeAttachment.TYPE, (_, after) -> {
       if (after.isEmpty()) {
         inbox.put(new Inbox.Item.Volumes());
       }
     });
-    informers.listen(ResourceTypes.RESOURCE_SLICES, (_, _) -> inbox.put(new Inbox.Item.Slices()));
-    informers.listen(ResourceTypes.DEVICE_CLASSES, (_, _) -> inbox.put(new Inbox.Item.Devices(ANY_DEVICES)));
-    informers.listen(ResourceTypes.RESOURCE_CLAIMS,
+    informers.listen(ResourceSlice.TYPE, (_, _) -> inbox.put(new Inbox.Item.Slices()));
+    informers.listen(DeviceClass.TYPE, (_, _) -> inbox.put(new Inbox.Item.Devices(ANY_DEVICES)));
+    informers.listen(ResourceClaim.TYPE,
         (before, after) -> inbox.put(new Inbox.Item.Devices(claimChange(before, after))));
   }
 
   /** A claim matters to other pods than its own only when it frees devices. */
-  private static Change.DevicesChanged claimChange(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    var held = before.map(claim -> claim.path("status").get("allocation"));
-    return held.isPresent() && !held.equals(after.map(claim -> claim.path("status").get("allocation"))) ? ANY_DEVICES
+  private static Change.DevicesChanged claimChange(Optional<ResourceClaim> before, Optional<ResourceClaim> after) {
+    var held = before.orElse(ResourceClaim.ABSENT).status().allocation();
+    return held.isPresent() && !held.equals(after.orElse(ResourceClaim.ABSENT).status().allocation()) ? ANY_DEVICES
         : new Change.DevicesChanged(after.or(() -> before).map(claim -> ObjectKey.of(claim).toString()));
   }
 
-  private void enqueue(Optional<ObjectNode> before, Optional<ObjectNode> after, Function<ObjectKey, Inbox.Item> item) {
+  private <T extends ApiObject> void enqueue(
+      Optional<T> before, Optional<T> after, Function<ObjectKey, Inbox.Item> item) {
     after.or(() -> before).map(ObjectKey::of).map(item).ifPresent(inbox::put);
   }
 
@@ -159,7 +169,7 @@ public final class LiveScheduler implements AutoCloseable {
   private void schedule(QueuedPod queued) throws InterruptedException {
     var id = queued.pod().id();
     var object = pods.get(new ObjectKey(id.namespace(), id.name()))
-        .filter(pod -> Metadata.uid(pod).equals(id.uid()) && !Metadata.isDeleting(pod));
+        .filter(pod -> pod.uid().equals(id.uid()) && !pod.isDeleting());
     if (object.isEmpty()) {
       queue.remove(id.uid());
       return;

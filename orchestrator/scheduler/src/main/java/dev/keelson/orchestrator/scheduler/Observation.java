@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
@@ -11,6 +10,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,8 +20,8 @@ import java.util.function.Predicate;
 
 /** Updates cluster state and queue from the informers, object by object. Owned by the scheduling thread. */
 final class Observation {
-  private final Indexer pods;
-  private final Indexer nodes;
+  private final Lister<Pod> pods;
+  private final Lister<Node> nodes;
   private final ClusterState state;
   private final SchedulingQueue queue;
   private final Predicate<String> isOurs;
@@ -29,7 +30,8 @@ final class Observation {
   private final Map<ObjectKey, PodInfo> known = new HashMap<>();
 
   /** {@code isOurs}: whether pods of that schedulerName are placed here. */
-  Observation(Indexer pods, Indexer nodes, ClusterState state, SchedulingQueue queue, Predicate<String> isOurs) {
+  Observation(
+      Lister<Pod> pods, Lister<Node> nodes, ClusterState state, SchedulingQueue queue, Predicate<String> isOurs) {
     this.pods = pods;
     this.nodes = nodes;
     this.state = state;
@@ -61,7 +63,7 @@ final class Observation {
   }
 
   void pod(ObjectKey key, Instant now) {
-    var object = pods.get(key).filter(pod -> !PodPhase.isEnded(pod));
+    var object = pods.get(key).filter(pod -> !PodPhases.isEnded(pod));
     var before = Optional.ofNullable(known.get(key));
     var after = object.map(PodReader::read);
     if (before.isPresent() && !before.map(PodInfo::uid).equals(after.map(PodInfo::uid))) {
@@ -97,8 +99,8 @@ final class Observation {
     }
   }
 
-  private void waits(ObjectNode object, Optional<PodInfo> before, PodInfo pod, Instant now) {
-    var gated = !object.path("spec").path("schedulingGates").isEmpty();
+  private void waits(Pod object, Optional<PodInfo> before, PodInfo pod, Instant now) {
+    var gated = !object.spec().schedulingGates().isEmpty();
     if (gated || pod.placement().deleting() || !isOurs.test(schedulerName(object))) {
       queue.remove(pod.uid());
       // A finalizer may keep it for a long time, so the node that was reserved for it becomes available.
@@ -124,7 +126,7 @@ final class Observation {
     });
   }
 
-  static String schedulerName(ObjectNode pod) {
-    return pod.path("spec").path("schedulerName").asText("default-scheduler");
+  static String schedulerName(Pod pod) {
+    return pod.spec().hasSchedulerName() ? pod.spec().schedulerName() : "default-scheduler";
   }
 }

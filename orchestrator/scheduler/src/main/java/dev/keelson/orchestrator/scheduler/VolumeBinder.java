@@ -1,18 +1,21 @@
 package dev.keelson.orchestrator.scheduler;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import dev.keelson.orchestrator.volume.VolumeView;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +31,7 @@ import java.util.Optional;
 final class VolumeBinder {
   private final ApiClient client;
   private final InformedVolumes volumes;
-  private final Indexer nodes;
+  private final Lister<Node> nodes;
   private final Map<String, Wait> waits = new HashMap<>();
 
   /**
@@ -36,7 +39,7 @@ final class VolumeBinder {
    *
    * @param before by the claim's name, the claim or the volume that is written, as it was before
    */
-  record Order(PodInfo pod, ObjectNode object, String node, VolumeChoice choice, Map<String, ObjectNode> before,
+  record Order(PodInfo pod, Pod object, String node, VolumeChoice choice, Map<String, ApiObject> before,
       List<Runnable> writes) {}
 
   private record Wait(Order order, Instant end) {}
@@ -44,16 +47,16 @@ final class VolumeBinder {
   /** A pod that waits no more, and why its claims are not bound if they are not. */
   record Ended(Order order, Optional<String> failure) {}
 
-  VolumeBinder(ApiClient client, InformedVolumes volumes, Indexer nodes) {
+  VolumeBinder(ApiClient client, InformedVolumes volumes, Lister<Node> nodes) {
     this.client = client;
     this.volumes = volumes;
     this.nodes = nodes;
   }
 
   /** What has to be written for a choice; other claims cannot get these volumes from now on. */
-  Order order(PodInfo pod, ObjectNode object, String node, VolumeChoice choice) {
+  Order order(PodInfo pod, Pod object, String node, VolumeChoice choice) {
     var writes = new ArrayList<Runnable>();
-    var before = new HashMap<String, ObjectNode>();
+    var before = new HashMap<String, ApiObject>();
     choice.taken().forEach((name, volumeName) -> {
       var key = new ObjectKey(pod.id().namespace(), name);
       volumes.reserve(volumeName, key);
@@ -69,23 +72,23 @@ final class VolumeBinder {
     return new Order(pod, object, node, choice, before, writes);
   }
 
-  private void setAside(ObjectNode volume, ObjectNode claim) {
-    if (volume.path("spec").has("claimRef")) {
+  private void setAside(PersistentVolume volume, PersistentVolumeClaim claim) {
+    if (volume.spec().hasClaimRef()) {
       return;
     }
-    var given = volume.deepCopy();
-    given.withObjectProperty("spec").putObject("claimRef").put("kind", "PersistentVolumeClaim").put("apiVersion", "v1")
-        .put("namespace", Metadata.namespace(claim)).put("name", Metadata.name(claim))
-        .put("uid", Metadata.uid(claim)).put("resourceVersion", Metadata.resourceVersion(claim));
+    var given = volume.copy();
+    given.editSpec().editClaimRef().setKind("PersistentVolumeClaim").setApiVersion("v1")
+        .setNamespace(claim.namespace()).setName(claim.name())
+        .setUid(claim.uid()).setResourceVersion(claim.metadata().resourceVersion());
     VolumeAnnotations.put(given, VolumeAnnotations.BOUND_BY_CONTROLLER, "yes");
-    client.update(ResourceTypes.PERSISTENT_VOLUMES, given);
+    client.update(PersistentVolume.TYPE, given);
   }
 
-  private void selectNode(ObjectNode claim, String node) {
-    if (!VolumeAnnotations.get(claim, VolumeAnnotations.SELECTED_NODE).equals(node)) {
-      var updated = claim.deepCopy();
+  private void selectNode(PersistentVolumeClaim claim, String node) {
+    if (!VolumeClaims.selectedNode(claim).equals(node)) {
+      var updated = claim.copy();
       VolumeAnnotations.put(updated, VolumeAnnotations.SELECTED_NODE, node);
-      client.update(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, updated);
+      client.update(PersistentVolumeClaim.TYPE, updated);
     }
   }
 
@@ -145,7 +148,8 @@ final class VolumeBinder {
       case Claim.Waiting _ -> withdrawn(order, key);
       case Claim.Missing _, Claim.Deleting _ -> Optional.of(name + " was deleted");
       // A bound claim may reach the cache before its new volume does.
-      case Claim.Lost _ -> volumes.claimObject(key).filter(object -> new ClaimView(object).phase().equals("Lost"))
+      case Claim.Lost _ -> volumes.claimObject(key)
+          .filter(object -> object.status().phase() == PersistentVolumeClaimPhase.LOST)
           .map(_ -> name + " has lost its volume");
       case Claim.Bound _, Claim.Unbound _ -> Optional.empty();
     };
@@ -158,17 +162,17 @@ final class VolumeBinder {
   private Optional<String> withdrawn(Order order, ObjectKey key) {
     var before = order.before().get(key.name());
     var taken = order.choice().taken().get(key.name());
-    var now = taken == null ? volumes.claimObject(key) : volumes.volumeObject(taken);
-    if (before != null && now.map(Metadata::resourceVersion).equals(Optional.of(Metadata.resourceVersion(before)))) {
+    var claim = volumes.claimObject(key);
+    var volume = Optional.ofNullable(taken).flatMap(volumes::volumeObject);
+    var now = taken == null ? claim.map(ApiObject::metadata) : volume.map(ApiObject::metadata);
+    if (before != null && now.isPresent() && now.get().resourceVersion().equals(before.metadata().resourceVersion())) {
       return Optional.empty();
     }
     if (taken == null) {
-      boolean selected = now.filter(claim -> new ClaimView(claim).selectedNode().equals(order.node()))
-          .isPresent();
+      boolean selected = claim.isPresent() && VolumeClaims.selectedNode(claim.get()).equals(order.node());
       return selected ? Optional.empty() : Optional.of("provisioning failed for PVC \"" + key.name() + "\"");
     }
-    boolean reserved = now.flatMap(volume -> volumes.claimObject(key).map(ClaimView::new)
-        .filter(new VolumeView(volume)::isFor)).isPresent();
+    boolean reserved = volume.isPresent() && claim.isPresent() && PersistentVolumes.isFor(volume.get(), claim.get());
     return reserved ? Optional.empty() : Optional.of("pv \"" + taken + "\" is no longer reserved for the claim");
   }
 }

@@ -12,6 +12,8 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -31,9 +33,9 @@ public final class Given {
   }
 
   public static NodeInfo node(String name, String allocatable, String more) {
-    return NodeInfo.empty(NodeReader.read(Yaml.object("""
+    return NodeInfo.empty(NodeReader.read(Node.of(Yaml.object("""
         {metadata: {name: %s, labels: {kubernetes.io/hostname: %s %s}}, spec: {%s}, status: {allocatable: {%s} %s}}
-        """.formatted(name, name, part(more, "labels"), part(more, "spec"), allocatable, part(more, "status")))));
+        """.formatted(name, name, part(more, "labels"), part(more, "spec"), allocatable, part(more, "status"))))));
   }
 
   /** {@code more} has parts such as {@code labels=a: b; spec=taints: []}. */
@@ -53,10 +55,10 @@ public final class Given {
   }
 
   public static PodInfo pod(String name, String labels, String requests, String spec) {
-    return PodReader.read(Yaml.object("""
+    return PodReader.read(Pod.of(Yaml.object("""
         {metadata: {name: %s, namespace: default, uid: uid-%s, labels: {%s}},
          spec: {containers: [{name: c, image: nginx, resources: {requests: {%s}}}] %s}}
-        """.formatted(name, name, labels, requests, spec.isEmpty() ? "" : ", " + spec)));
+        """.formatted(name, name, labels, requests, spec.isEmpty() ? "" : ", " + spec))));
   }
 
   public static Snapshot cluster(NodeInfo... nodes) {

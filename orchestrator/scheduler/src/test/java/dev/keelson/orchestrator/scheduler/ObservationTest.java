@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +31,8 @@ final class ObservationTest {
   private final ClusterState state = new ClusterState();
   private final SchedulingQueue queue =
       new SchedulingQueue(new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10)));
-  private final Observation observation =
-      new Observation(new Known(pods), new Known(Map.of()), state, queue, _ -> true);
+  private final Observation observation = new Observation(
+      new Lister<>(Pod.TYPE, new Known(pods)), new Lister<>(Node.TYPE, new Known(Map.of())), state, queue, _ -> true);
 
   private record Known(Map<ObjectKey, ObjectNode> objects) implements Indexer {
     @Override

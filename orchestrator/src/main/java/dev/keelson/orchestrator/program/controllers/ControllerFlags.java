@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.program.controllers;
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeNetworkController;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.value.OptionalPart;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import java.util.List;
 import java.util.Optional;
 

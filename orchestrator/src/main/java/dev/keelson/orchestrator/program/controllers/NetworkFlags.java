@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program.controllers;
 
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.value.OptionalPart;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;

@@ -1,11 +1,10 @@
 package dev.keelson.orchestrator.program.monitor;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -25,13 +24,13 @@ final class UserCertificates implements Supplier<ClientCertificates>, AutoClosea
       new Selection("kube-system", "", "metadata.name=extension-apiserver-authentication");
 
   private final InstantSource clock;
-  private final Informer informer;
+  private final TypedInformer<ConfigMap> informer;
   private volatile ClientCertificates current;
 
   private UserCertificates(ApiClient client, InstantSource clock, RandomGenerator random) {
     this.clock = clock;
     this.current = new ClientCertificates(List.of(), clock);
-    this.informer = Informer.start(client, ResourceTypes.CONFIG_MAPS, PUBLISHED, random);
+    this.informer = TypedInformer.start(client, ConfigMap.TYPE, PUBLISHED, random);
   }
 
   static UserCertificates follow(ApiClient client, InstantSource clock, RandomGenerator random) {
@@ -40,8 +39,8 @@ final class UserCertificates implements Supplier<ClientCertificates>, AutoClosea
     return users;
   }
 
-  private void read(ObjectNode map) {
-    var text = map.path("data").path("client-ca-file").asText("");
+  private void read(ConfigMap map) {
+    var text = map.data().getOrZero("client-ca-file");
     try {
       current = new ClientCertificates(Certificates.parse(text, "client-ca-file"), clock);
     } catch (IOException unreadable) {

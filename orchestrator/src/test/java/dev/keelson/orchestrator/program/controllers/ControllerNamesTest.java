@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
-import dev.keelson.orchestrator.value.ClusterNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

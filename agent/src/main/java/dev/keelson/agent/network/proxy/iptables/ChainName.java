@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.proxy.iptables;
 
-import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.base.Sha256;
 
 /** Names chains as kube-proxy does: with a hash, because a name may have at most 28 characters. */
@@ -20,7 +20,7 @@ final class ChainName {
     return "KUBE-" + kind + "-" + digest(port + protocol);
   }
 
-  static String of(String port, String protocol, Endpoint endpoint) {
+  static String of(String port, String protocol, ProxyEndpoint endpoint) {
     return "KUBE-SEP-" + digest(port + protocol + endpoint);
   }
 

@@ -5,9 +5,9 @@ import static dev.keelson.agent.network.proxy.iptables.Chains.OUTSIDE;
 import static dev.keelson.agent.network.proxy.iptables.Chains.SERVICES;
 
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -187,7 +187,7 @@ public final class ServiceChains {
   }
 
   /** Each endpoint as often as any other: of those that are left, the next one takes its share. */
-  private void balance(String chain, PortPlan plan, List<Endpoint> endpoints, String commentText) {
+  private void balance(String chain, PortPlan plan, List<ProxyEndpoint> endpoints, String commentText) {
     if (plan.policy().affinitySeconds() > 0) {
       for (var endpoint : endpoints) {
         var target = ChainName.of(name(plan), plan.name().protocol(), endpoint);
@@ -203,7 +203,7 @@ public final class ServiceChains {
     }
   }
 
-  private String endpoint(PortPlan plan, Endpoint endpoint) {
+  private String endpoint(PortPlan plan, ProxyEndpoint endpoint) {
     var chain = ChainName.of(name(plan), plan.name().protocol(), endpoint);
     if (!nat.containsKey(chain)) {
       var commentText = comment(name(plan));

@@ -2,9 +2,9 @@ package dev.keelson.agent.network.proxy.nftables;
 
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -69,11 +69,11 @@ final class OwnChains {
             + (sources.isEmpty() ? "" : ip + " saddr != { " + String.join(", ", sources) + " } ") + "drop", outer()));
   }
 
-  private List<String> choice(List<Endpoint> endpoints) {
+  private List<String> choice(List<ProxyEndpoint> endpoints) {
     return plan.policy().affinitySeconds() > 0 ? withAffinity(endpoints) : List.of(randomChoice(endpoints));
   }
 
-  private String randomChoice(List<Endpoint> endpoints) {
+  private String randomChoice(List<ProxyEndpoint> endpoints) {
     var protocol = "meta l4proto " + plan.name().protocol() + " dnat " + ip + " to ";
     return endpoints.size() == 1 ? protocol + endpoints.getFirst()
         : protocol + "numgen random mod " + endpoints.size() + " map { "
@@ -82,7 +82,7 @@ final class OwnChains {
   }
 
   /** A known client returns to its endpoint; for others it is chosen randomly. */
-  private List<String> withAffinity(List<Endpoint> endpoints) {
+  private List<String> withAffinity(List<ProxyEndpoint> endpoints) {
     var rules = new ArrayList<String>();
     for (var endpoint : endpoints) {
       ruleSetBuilder.container(clients(endpoint), Contents.CLIENTS);
@@ -95,13 +95,13 @@ final class OwnChains {
     return rules;
   }
 
-  private String remembering(Endpoint endpoint) {
+  private String remembering(ProxyEndpoint endpoint) {
     return "meta l4proto " + plan.name().protocol() + " update @" + clients(endpoint) + " { " + ip + " saddr timeout "
         + plan.policy().affinitySeconds() + "s } dnat to " + endpoint;
   }
 
   /** A colon may not stand in names. */
-  private String clients(Endpoint endpoint) {
+  private String clients(ProxyEndpoint endpoint) {
     return "clients" + name + "/" + endpoint.address().replace(':', '.') + "/" + endpoint.port();
   }
 }

@@ -4,9 +4,9 @@ import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.PartedRules;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.orchestrator.client.ObjectKey;
 import java.util.Collection;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class Rules {
   }
 
   private void write(PortPlan plan) {
-    Stream.concat(plan.everywhere().stream(), plan.here().stream()).filter(Endpoint::local)
+    Stream.concat(plan.everywhere().stream(), plan.here().stream()).filter(ProxyEndpoint::local)
         .forEach(endpoint -> ruleSetBuilder.put("hairpins", endpoint.address() + " . " + endpoint.address()));
     for (var address : plan.addresses().cluster()) {
       ruleSetBuilder.put("addresses", address);
@@ -105,7 +105,7 @@ public final class Rules {
     }
   }
 
-  private static boolean wantsEqualShares(PortPlan plan, List<Endpoint> endpoints) {
+  private static boolean wantsEqualShares(PortPlan plan, List<ProxyEndpoint> endpoints) {
     return plan.policy().affinitySeconds() == 0 && endpoints.size() <= Shares.ENDPOINTS_MAX;
   }
 

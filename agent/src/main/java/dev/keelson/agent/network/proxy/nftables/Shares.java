@@ -2,7 +2,7 @@ package dev.keelson.agent.network.proxy.nftables;
 
 import dev.keelson.agent.network.firewall.Container;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
-import dev.keelson.agent.network.proxy.plan.Endpoint;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,7 +44,7 @@ final class Shares {
    * Distributes the packets for {@code destination} over the endpoints, of which there is at least one. Repeated calls
    * have no effect.
    */
-  void give(String destination, List<Endpoint> endpoints) {
+  void give(String destination, List<ProxyEndpoint> endpoints) {
     if (!ruleSetBuilder.put(map, destination, "goto " + prefix + "share-" + endpoints.size())) {
       return;
     }

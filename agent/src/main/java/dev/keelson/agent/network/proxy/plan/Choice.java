@@ -10,23 +10,23 @@ final class Choice {
   private Choice() {}
 
   /** Of the whole cluster, or as near as the hints say. */
-  static List<Endpoint> everywhere(Collection<Candidate> all, NodeLocation nodeLocation) {
+  static List<ProxyEndpoint> everywhere(Collection<Candidate> all, NodeLocation nodeLocation) {
     return usable(all, near(all.stream().filter(Candidate::ready).toList(), nodeLocation));
   }
 
   /** Of this node alone; hints do not matter. */
-  static List<Endpoint> here(Collection<Candidate> all) {
+  static List<ProxyEndpoint> here(Collection<Candidate> all) {
     return usable(all.stream().filter(candidate -> candidate.endpoint().local()).toList(), _ -> true);
   }
 
   /** Existing connections to one of these may continue. */
-  static List<Endpoint> answering(Collection<Candidate> all) {
+  static List<ProxyEndpoint> answering(Collection<Candidate> all) {
     return all.stream().filter(candidate -> candidate.ready() || candidate.ending()).map(Candidate::endpoint)
         .distinct().sorted().toList();
   }
 
   /** The ready endpoints, or if there are none, those that still respond while they terminate. */
-  private static List<Endpoint> usable(Collection<Candidate> all, Predicate<Candidate> near) {
+  private static List<ProxyEndpoint> usable(Collection<Candidate> all, Predicate<Candidate> near) {
     var ready = all.stream().filter(Candidate::ready).filter(near);
     var chosen = ready.map(Candidate::endpoint).distinct().sorted().toList();
     return chosen.isEmpty()

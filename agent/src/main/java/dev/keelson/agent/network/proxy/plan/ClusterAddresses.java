@@ -1,12 +1,14 @@
 package dev.keelson.agent.network.proxy.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.PodRanges;
+import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
 import dev.keelson.orchestrator.value.IpSyntax;
-import dev.keelson.orchestrator.value.KubeletNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -73,17 +75,17 @@ public final class ClusterAddresses {
   /**
    * Must also be called for services that this proxy does not handle, such as the cluster's DNS.
    *
-   * @param service a missing node after its deletion
+   * @param service absent after its deletion
    * @param plans with all addresses that the service claims
    * @return services whose permitted addresses may have changed
    */
-  public Set<ObjectKey> put(ObjectKey key, JsonNode service, List<PortPlan> plans) {
-    var spec = service.path("spec");
+  public Set<ObjectKey> put(ObjectKey key, Service service, List<PortPlan> plans) {
+    var spec = service.spec();
     var changed = new HashSet<>(clusterIps.put(key,
-        parsed(Stream.concat(Stream.of(spec.path("clusterIP")), spec.path("clusterIPs").valueStream()))));
+        parsed(Stream.concat(Stream.of(spec.clusterIP()), spec.clusterIPs().stream()))));
     changed.addAll(balancerIps.put(key,
-        parsed(service.at("/status/loadBalancer/ingress").valueStream().map(ingress -> ingress.path("ip")))));
-    changed.addAll(claim(key, Metadata.text(service, "creationTimestamp"), plans));
+        parsed(service.status().loadBalancer().ingress().stream().map(LoadBalancerIngress::ip))));
+    changed.addAll(claim(key, service.metadata().creationTimestampText(), plans));
     var affected = new HashSet<ObjectKey>();
     changed.forEach(address -> affected.addAll(claimedAddresses.of(address)));
     nodePorts.put(key, nodePorts(spec)).forEach(port -> affected.addAll(claimedPorts.of(port)));
@@ -117,15 +119,14 @@ public final class ClusterAddresses {
         .collect(Collectors.toSet());
   }
 
-  private static Set<Port> nodePorts(JsonNode spec) {
-    var ports = spec.path("ports").valueStream().map(port ->
-        new Port(port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT), port.path("nodePort").asInt(0)));
-    return Stream.concat(ports, Stream.of(new Port("tcp", spec.path("healthCheckNodePort").asInt(0))))
+  private static Set<Port> nodePorts(ServiceSpec spec) {
+    var ports = spec.ports().stream().map(port -> new Port(Protocols.lowerCase(port.protocolText()), port.nodePort()));
+    return Stream.concat(ports, Stream.of(new Port("tcp", spec.healthCheckNodePort())))
         .filter(port -> port.number() != 0).collect(Collectors.toSet());
   }
 
-  private static Set<InetAddress> parsed(Stream<JsonNode> addresses) {
-    return addresses.flatMap(address -> IpSyntax.parse(address.asText("")).stream()).collect(Collectors.toSet());
+  private static Set<InetAddress> parsed(Stream<String> addresses) {
+    return addresses.flatMap(address -> IpSyntax.parse(address).stream()).collect(Collectors.toSet());
   }
 
   /** The ports of the API servers. */

@@ -1,8 +1,8 @@
 package dev.keelson.agent.network.proxy.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.PodRanges;
-import dev.keelson.orchestrator.value.KubeletNodes;
+import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges
   public static final NodeAddresses NONE = of(List.of(), "");
 
   /** As the node {@code self} sees them. */
-  public static NodeAddresses of(Collection<? extends JsonNode> nodes, String self) {
+  public static NodeAddresses of(Collection<Node> nodes, String self) {
     var ports = new HashMap<InetAddress, Set<Integer>>();
     for (var node : nodes) {
       PodRanges.Claim.of(node).addresses()
@@ -32,12 +32,12 @@ public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges
   }
 
   /** The fields of a node that {@link #of} reads. Nodes change all the time, but these hardly ever. */
-  public static List<Object> inputs(JsonNode node) {
+  public static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), agentPort(node), KubeletNodes.hasKubelet(node));
   }
 
-  private static int agentPort(JsonNode node) {
-    return node.at("/status/daemonEndpoints/kubeletEndpoint/Port").asInt();
+  private static int agentPort(Node node) {
+    return node.status().daemonEndpoints().kubeletEndpoint().port();
   }
 
   public boolean isNode(InetAddress address) {

@@ -1,11 +1,10 @@
 package dev.keelson.agent.network.proxy.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 
 /**
@@ -21,11 +20,11 @@ public record NodeLocation(String node, String zone, List<String> podNetworks) {
   }
 
   /** As the API has the node. */
-  public static NodeLocation of(JsonNode node) {
+  public static NodeLocation of(Node node) {
     var claim = PodRanges.Claim.of(node);
     boolean anywhere = ClusterNetwork.of(node).mode() == ClusterNetwork.Mode.NONE && !claim.cluster().isEmpty();
-    return new NodeLocation(Metadata.name(node),
-        node.path("metadata").path("labels").path("topology.kubernetes.io/zone").asText(""),
+    return new NodeLocation(node.name(),
+        node.label("topology.kubernetes.io/zone"),
         (anywhere ? claim.cluster() : claim.networks()).stream().map(Network::toString).toList());
   }
 

@@ -1,15 +1,22 @@
 package dev.keelson.agent.network.proxy.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.network.address.Network;
+import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceAffinity;
+import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServiceInternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.discovery.v1.AddressType;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,18 +47,17 @@ public final class Planner {
    * @param slices all of the service
    * @throws IllegalArgumentException if the service needs too many rules
    */
-  public static List<PortPlan> plan(JsonNode service, Collection<? extends JsonNode> slices,
-      NodeLocation nodeLocation) {
-    var spec = service.path("spec");
-    var address = spec.path("clusterIP").asText("");
-    if (address.isEmpty() || address.equals("None") || spec.path("type").asText("").equals("ExternalName")
-        || service.path("metadata").path("labels").has(OTHER_PROXY)) {
+  public static List<PortPlan> plan(Service service, Collection<EndpointSlice> slices, NodeLocation nodeLocation) {
+    var spec = service.spec();
+    var address = spec.clusterIP();
+    if (address.isEmpty() || address.equals("None") || spec.type() == ServiceType.EXTERNAL_NAME
+        || service.metadata().labels().containsKey(OTHER_PROXY)) {
       return List.of();
     }
     var policies = Map.of(Family.IPV4, policy(service, Family.IPV4), Family.IPV6, policy(service, Family.IPV6));
     long rules = 0;
     var plans = new ArrayList<PortPlan>();
-    for (var port : spec.path("ports")) {
+    for (var port : spec.ports()) {
       var name = name(service, port);
       for (var family : Family.values()) {
         var portAddresses = portAddresses(service, port, family);
@@ -79,67 +85,60 @@ public final class Planner {
         + (policy.affinitySeconds() > 0 ? (long) endpoints * RULES_PER_AFFINITY : 0);
   }
 
-  private static PortName name(JsonNode service, JsonNode port) {
-    return new PortName(Metadata.namespace(service), Metadata.name(service),
-        port.path("name").asText(""), port.path("protocol").asText("TCP").toLowerCase(Locale.ROOT));
+  private static PortName name(Service service, ServicePort port) {
+    return new PortName(service.namespace(), service.name(), port.name(), Protocols.lowerCase(port.protocolText()));
   }
 
-  private static PortAddresses portAddresses(JsonNode service, JsonNode port, Family family) {
-    var spec = service.path("spec");
-    var cluster = spec.path("clusterIPs").isEmpty()
-        ? Stream.of(spec.path("clusterIP").asText()) : texts(spec.path("clusterIPs"));
+  private static PortAddresses portAddresses(Service service, ServicePort port, Family family) {
+    var spec = service.spec();
+    var cluster = spec.clusterIPs().isEmpty() ? Stream.of(spec.clusterIP()) : spec.clusterIPs().stream();
     // A balancer with the mode Proxy has changed the address already: its packets come to node ports.
-    var ingresses = service.path("status").path("loadBalancer").path("ingress").valueStream()
-        .filter(ingress -> !ingress.path("ipMode").asText("VIP").equals("Proxy"))
-        .map(ingress -> ingress.path("ip").asText(""));
+    var ingresses = service.status().loadBalancer().ingress().stream()
+        .filter(ingress -> !ingress.ipMode().orElse("VIP").equals("Proxy"))
+        .map(LoadBalancerIngress::ip);
     var balancer = addresses(ingresses, family);
     // As an external address, the balancer's own would bypass the source ranges.
-    var external = addresses(texts(spec.path("externalIPs")), family).stream()
+    var external = addresses(spec.externalIPs().stream(), family).stream()
         .filter(address -> !balancer.contains(address)).toList();
-    return new PortAddresses(port.path("port").asInt(), addresses(cluster, family), external, balancer,
-        port.path("nodePort").asInt(0));
+    return new PortAddresses(port.port(), addresses(cluster, family), external, balancer, port.nodePort());
   }
 
-  private static Policy policy(JsonNode service, Family family) {
-    var spec = service.path("spec");
-    boolean sticky = spec.path("sessionAffinity").asText("").equals("ClientIP");
-    int seconds = spec.path("sessionAffinityConfig").path("clientIP").path("timeoutSeconds").asInt(AFFINITY_SECONDS);
-    return new Policy(sticky ? seconds : 0, spec.path("internalTrafficPolicy").asText("").equals("Local"),
-        spec.path("externalTrafficPolicy").asText("").equals("Local"), sourceRanges(service, family));
+  private static Policy policy(Service service, Family family) {
+    var spec = service.spec();
+    boolean sticky = spec.sessionAffinity() == ServiceAffinity.CLIENT_IP;
+    int seconds = spec.sessionAffinityConfig().clientIP().timeoutSeconds().orElse(AFFINITY_SECONDS);
+    return new Policy(sticky ? seconds : 0, spec.internalTrafficPolicy() == ServiceInternalTrafficPolicy.LOCAL,
+        spec.externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL, sourceRanges(service, family));
   }
 
   /** A service whose ranges are all invalid or of the other family admits nobody. */
-  private static Optional<List<Network>> sourceRanges(JsonNode service, Family family) {
-    var field = service.path("spec").path("loadBalancerSourceRanges");
-    var annotation = service.path("metadata").path("annotations").path(SOURCE_RANGES).asText("");
+  private static Optional<List<Network>> sourceRanges(Service service, Family family) {
+    var field = service.spec().loadBalancerSourceRanges();
+    var annotation = service.annotation(SOURCE_RANGES);
     if (field.isEmpty() && annotation.isBlank()) {
       return Optional.empty();
     }
-    return Optional.of(Network.withoutOverlaps((field.isEmpty() ? Stream.of(annotation.split(",")) : texts(field))
+    return Optional.of(Network.withoutOverlaps((field.isEmpty() ? Stream.of(annotation.split(",")) : field.stream())
         .flatMap(text -> Network.parse(text).stream()).filter(range -> range.family() == family).toList()));
   }
 
   private static List<Candidate> candidates(
-      Collection<? extends JsonNode> slices, PortName name, Family family, NodeLocation nodeLocation) {
+      Collection<EndpointSlice> slices, PortName name, Family family, NodeLocation nodeLocation) {
     var candidates = new ArrayList<Candidate>();
     for (var slice : slices) {
-      if (!slice.path("addressType").asText("").equals(family == Family.IPV4 ? "IPv4" : "IPv6")) {
+      if (slice.addressType() != (family == Family.IPV4 ? AddressType.IPV4 : AddressType.IPV6)) {
         continue;
       }
-      for (var port : slice.path("ports")) {
-        int number = port.path("port").asInt(0); // The API does not check the range of a slice's port.
-        if (port.path("name").asText("").equals(name.port()) && number > 0 && number <= PORT_MAX
-            && port.path("protocol").asText("TCP").equalsIgnoreCase(name.protocol())) {
-          slice.path("endpoints").forEach(endpoint ->
+      for (var port : slice.ports()) {
+        int number = port.port().orElse(0); // The API does not check the range of a slice's port.
+        if (port.name().orElse("").equals(name.port()) && number > 0 && number <= PORT_MAX
+            && Protocols.orDefault(port.protocolText()).equalsIgnoreCase(name.protocol())) {
+          slice.endpoints().forEach(endpoint ->
               Candidate.of(endpoint, number, family, nodeLocation).ifPresent(candidates::add));
         }
       }
     }
     return candidates;
-  }
-
-  private static Stream<String> texts(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText);
   }
 
   /** In one spelling: the kernel refuses all rules when two services have an address that only looks like two. */

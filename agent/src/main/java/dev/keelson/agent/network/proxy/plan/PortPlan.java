@@ -10,8 +10,8 @@ import java.util.List;
  * @param here those of this node, for whoever has to stay on it
  * @param answering all that still answer, also whom new clients are not led to
  */
-public record PortPlan(PortName name, Family family, PortAddresses addresses, Policy policy, List<Endpoint> everywhere,
-    List<Endpoint> here, List<Endpoint> answering) {
+public record PortPlan(PortName name, Family family, PortAddresses addresses, Policy policy,
+    List<ProxyEndpoint> everywhere, List<ProxyEndpoint> here, List<ProxyEndpoint> answering) {
   public PortPlan {
     everywhere = List.copyOf(everywhere);
     here = List.copyOf(here);

@@ -1,7 +1,8 @@
 package dev.keelson.agent.pod.probe.wire;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.HTTPGetAction;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
@@ -51,20 +52,18 @@ public record HttpGet(String scheme, String host, int port, String target, List<
   /**
    * The request of a probe or hook.
    *
-   * @param action its {@code httpGet}
    * @param agent the User-Agent, unless the headers contain one
    */
-  public static HttpGet of(JsonNode action, JsonNode container, String podAddress, String agent) throws BadPort {
-    int port = Port.of(action.path("port"), container);
-    var host = action.path("host").asText("");
-    return new HttpGet(action.path("scheme").asText("HTTP").toLowerCase(Locale.ROOT),
-        host.isEmpty() ? podAddress : host, port, target(action.path("path").asText("")), headers(action, agent));
+  public static HttpGet of(HTTPGetAction action, Container container, String podAddress, String agent) throws BadPort {
+    int port = Port.of(action.port(), container);
+    var host = action.host();
+    return new HttpGet((action.hasScheme() ? action.schemeText() : "HTTP").toLowerCase(Locale.ROOT),
+        host.isEmpty() ? podAddress : host, port, target(action.path()), headers(action, agent));
   }
 
-  private static List<Field> headers(JsonNode action, String agent) {
+  private static List<Field> headers(HTTPGetAction action, String agent) {
     var headers = new ArrayList<Field>();
-    action.path("httpHeaders").forEach(
-        each -> headers.add(new Field(each.path("name").asText(), each.path("value").asText())));
+    action.httpHeaders().forEach(each -> headers.add(new Field(each.name(), each.value())));
     usual(headers, "User-Agent", agent);
     usual(headers, "Accept", "*/*");
     return headers;

@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod.probe.wire;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.value.IntOrString;
 
 /** A port of a container, by number or name. */
 public final class Port {
@@ -9,8 +10,8 @@ public final class Port {
   private Port() {}
 
   /** Fails with what an event says of it. */
-  public static int of(JsonNode port, JsonNode container) throws BadPort {
-    int number = port.isNumber() ? port.asInt() : named(port.asText(), container);
+  public static int of(IntOrString port, Container container) throws BadPort {
+    int number = port.isText() ? named(port.toString(), container) : port.intValue();
     if (number < 1 || number > MAX) {
       throw new BadPort("invalid port number: " + number);
     }
@@ -18,11 +19,10 @@ public final class Port {
   }
 
   /** A name that no port has may be a number in quotes. */
-  private static int named(String name, JsonNode container) throws BadPort {
-    for (var each : container.path("ports")) {
-      if (each.path("name").asText().equals(name)) {
-        return each.path("containerPort").asInt();
-      }
+  private static int named(String name, Container container) throws BadPort {
+    var port = container.ports().find(name);
+    if (port.isPresent()) {
+      return port.get().containerPort();
     }
     if (!name.matches("\\d{1,9}")) {
       throw new BadPort("strconv.Atoi: parsing \"" + name + "\": invalid syntax");

@@ -8,6 +8,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.HTTPGetAction;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;
@@ -29,8 +31,8 @@ final class HttpGetTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private static HttpGet get(int port, String fields) throws Exception {
-    return HttpGet.of(TestServers.json("{'port': " + port + fields + "}"), TestServers.json("{}"), TestServers.HOST,
-        "asker/1");
+    return HttpGet.of(HTTPGetAction.of(TestServers.json("{'port': " + port + fields + "}")), Container.empty(),
+        TestServers.HOST, "asker/1");
   }
 
   private static HttpReply send(HttpGet request, Duration time) throws IOException {

@@ -1,9 +1,12 @@
 package dev.keelson.orchestrator.admission.limitrange;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Amounts;
-import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.LimitRange;
+import dev.keelson.orchestrator.types.core.v1.LimitRangeItem;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,14 +14,14 @@ import java.util.List;
 final class LimitBounds {
   private LimitBounds() {}
 
-  static List<String> ofPod(JsonNode range, JsonNode pod) {
-    var spec = pod.path("spec");
+  static List<String> ofPod(LimitRange range, Pod pod) {
+    var spec = pod.spec();
     var complaints = new ArrayList<String>();
-    for (var item : range.path("spec").path("limits")) {
-      switch (item.path("type").asText("")) {
+    for (var item : range.spec().limits()) {
+      switch (item.type()) {
         case "Container" -> {
-          Containers.regular(spec).forEach(each -> complaints.addAll(container(item, each)));
-          Containers.initial(spec).forEach(each -> complaints.addAll(container(item, each)));
+          spec.containers().forEach(each -> complaints.addAll(container(item, each)));
+          spec.initContainers().forEach(each -> complaints.addAll(container(item, each)));
         }
         case "Pod" -> complaints.addAll(
             all(item, new Bound("Pod", PodAmounts.bareRequests(spec), PodAmounts.bareLimits(spec))));
@@ -28,32 +31,28 @@ final class LimitBounds {
     return complaints;
   }
 
-  static List<String> ofClaim(JsonNode range, JsonNode claim) {
+  static List<String> ofClaim(LimitRange range, PersistentVolumeClaim claim) {
     var type = "PersistentVolumeClaim";
     var complaints = new ArrayList<String>();
-    var bound = new Bound(type, PodAmounts.requestsOf(claim.path("spec")), Amounts.NONE);
-    for (var item : range.path("spec").path("limits")) {
-      if (item.path("type").asText("").equals(type)) {
-        Amounts.of(item.path("min")).byName().forEach((name, min) ->
-            bound.min(name, min).ifPresent(complaints::add));
-        Amounts.of(item.path("max")).byName().forEach((name, max) ->
-            bound.maxRequest(name, max).ifPresent(complaints::add));
+    var bound = new Bound(type, Amounts.of(claim.spec().resources().requests()), Amounts.NONE);
+    for (var item : range.spec().limits()) {
+      if (item.type().equals(type)) {
+        Amounts.of(item.min()).byName().forEach((name, min) -> bound.min(name, min).ifPresent(complaints::add));
+        Amounts.of(item.max()).byName().forEach((name, max) -> bound.maxRequest(name, max).ifPresent(complaints::add));
       }
     }
     return complaints;
   }
 
-  private static List<String> container(JsonNode item, JsonNode container) {
+  private static List<String> container(LimitRangeItem item, Container container) {
     return all(item, new Bound("Container", PodAmounts.requestsOf(container), PodAmounts.limitsOf(container)));
   }
 
-  private static List<String> all(JsonNode item, Bound bound) {
+  private static List<String> all(LimitRangeItem item, Bound bound) {
     var complaints = new ArrayList<String>();
-    Amounts.of(item.path("min")).byName().forEach((name, min) ->
-        bound.min(name, min).ifPresent(complaints::add));
-    Amounts.of(item.path("max")).byName().forEach((name, max) ->
-        bound.max(name, max).ifPresent(complaints::add));
-    Amounts.of(item.path("maxLimitRequestRatio")).byName().forEach((name, ratio) ->
+    Amounts.of(item.min()).byName().forEach((name, min) -> bound.min(name, min).ifPresent(complaints::add));
+    Amounts.of(item.max()).byName().forEach((name, max) -> bound.max(name, max).ifPresent(complaints::add));
+    Amounts.of(item.maxLimitRequestRatio()).byName().forEach((name, ratio) ->
         bound.ratio(name, ratio).ifPresent(complaints::add));
     return complaints;
   }

@@ -1,12 +1,17 @@
 package dev.keelson.orchestrator.admission.limitrange;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.LimitRange;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.view.MapView;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Sets default requests and limits of containers, and records them in an annotation. */
 final class LimitDefaults {
@@ -14,46 +19,40 @@ final class LimitDefaults {
 
   private LimitDefaults() {}
 
-  static void apply(JsonNode range, ObjectNode pod) {
-    var requests = pod.objectNode();
-    var limits = pod.objectNode();
-    for (var item : range.path("spec").path("limits")) {
-      if (item.path("type").asText("").equals("Container")) {
-        requests.setAll(fields(item.path("defaultRequest"), pod));
-        limits.setAll(fields(item.path("default"), pod));
+  static void apply(LimitRange range, Pod pod) {
+    var requests = new LinkedHashMap<String, String>();
+    var limits = new LinkedHashMap<String, String>();
+    for (var item : range.spec().limits()) {
+      if (item.type().equals("Container")) {
+        requests.putAll(item.defaultRequest().texts());
+        limits.putAll(item.defaultValue().texts());
       }
     }
-    var spec = pod.withObjectProperty("spec");
+    var spec = pod.editSpec();
     var notes = new ArrayList<String>();
-    Containers.regular(spec).forEach(container -> fill(container, "container", requests, limits, notes));
-    Containers.initial(spec).forEach(container -> fill(container, "init container", requests, limits, notes));
+    spec.containers().forEach(container -> fill(container, "container", requests, limits, notes));
+    spec.initContainers().forEach(container -> fill(container, "init container", requests, limits, notes));
     if (!notes.isEmpty()) {
-      pod.withObjectProperty("metadata").withObjectProperty("annotations")
-          .put(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", notes));
+      pod.editMetadata().editAnnotations().put(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", notes));
     }
-  }
-
-  private static ObjectNode fields(JsonNode node, ObjectNode factory) {
-    return node instanceof ObjectNode object ? object.deepCopy() : factory.objectNode();
   }
 
   private static void fill(
-      ObjectNode container, String word, ObjectNode requests, ObjectNode limits, List<String> notes) {
-    note(fill(container, "requests", requests), "request for " + word, container, notes);
-    note(fill(container, "limits", limits), "limit for " + word, container, notes);
+      Container container, String word, Map<String, String> requests, Map<String, String> limits, List<String> notes) {
+    note(fill(requests, () -> container.editResources().editRequests()), "request for " + word, container, notes);
+    note(fill(limits, () -> container.editResources().editLimits()), "limit for " + word, container, notes);
   }
 
-  private static void note(Set<String> given, String what, JsonNode container, List<String> notes) {
+  private static void note(Set<String> given, String what, Container container, List<String> notes) {
     if (!given.isEmpty()) {
-      notes.add(String.join(", ", given) + " " + what + " " + Containers.name(container));
+      notes.add(String.join(", ", given) + " " + what + " " + container.name());
     }
   }
 
-  private static Set<String> fill(ObjectNode container, String field, ObjectNode defaults) {
+  private static Set<String> fill(Map<String, String> defaults, Supplier<MapView<Quantity>> amounts) {
     var given = new TreeSet<String>();
-    for (var each : defaults.properties()) {
-      if (!container.path("resources").path(field).has(each.getKey())) {
-        container.withObjectProperty("resources").withObjectProperty(field).set(each.getKey(), each.getValue());
+    for (var each : defaults.entrySet()) {
+      if (amounts.get().texts().putIfAbsent(each.getKey(), each.getValue()) == null) {
         given.add(each.getKey());
       }
     }

@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.admission.limitrange;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
@@ -9,6 +7,10 @@ import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.LimitRange;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -24,40 +26,37 @@ public final class LimitRanger implements Mutator, Checker {
 
   @Override
   public void mutate(Review review) {
-    if (isNewPod(review)) {
-      review.object().ifPresent(pod -> ranges(review).forEach(range -> LimitDefaults.apply(range, pod)));
+    if (review.creates(Pod.TYPE)) {
+      review.object(Pod.TYPE).ifPresent(pod -> ranges(review).forEach(range -> LimitDefaults.apply(range, pod)));
     }
   }
 
   @Override
   public void check(Review review) {
-    boolean claim = review.subject().is("", "persistentvolumeclaims") && review.operation() != Operation.DELETE;
-    if (!claim && !isNewPod(review) && !isResize(review)) {
+    boolean claim = review.subject().is(PersistentVolumeClaim.TYPE) && review.operation() != Operation.DELETE;
+    if (!claim && !review.creates(Pod.TYPE) && !isResize(review)) {
       return;
     }
-    review.object().filter(object -> !isGoing(review, object)).ifPresent(object -> {
+    review.object().filter(object -> !isGoing(review, ApiObject.of(object))).ifPresent(object -> {
       for (var range : ranges(review)) {
-        refuse(review, claim ? LimitBounds.ofClaim(range, object) : LimitBounds.ofPod(range, object));
+        refuse(review, claim ? LimitBounds.ofClaim(range, PersistentVolumeClaim.of(object))
+            : LimitBounds.ofPod(range, Pod.of(object)));
       }
     });
   }
 
   /** Defaults are not applied to a resize: they could change resources that it must leave alone. */
   private boolean isResize(Review review) {
-    return review.subject().is("", "pods", "resize") && release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING);
-  }
-
-  private static boolean isNewPod(Review review) {
-    return review.subject().is("", "pods") && review.operation() == Operation.CREATE;
+    return review.subject().is(Pod.TYPE, "resize") && release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING);
   }
 
   /** An object on its way out may lose its finalizers, whatever it asks for. */
-  private static boolean isGoing(Review review, JsonNode object) {
-    return review.operation() == Operation.UPDATE && object.path("metadata").hasNonNull("deletionTimestamp");
+  private static boolean isGoing(Review review, ApiObject object) {
+    return review.operation() == Operation.UPDATE && object.isDeleting();
   }
 
-  private List<ObjectNode> ranges(Review review) {
-    return lookup.list("", "limitranges", review.subject().namespace());
+  private List<LimitRange> ranges(Review review) {
+    return lookup.list(LimitRange.TYPE, review.subject().namespace());
   }
 
   private static void refuse(Review review, List<String> complaints) {

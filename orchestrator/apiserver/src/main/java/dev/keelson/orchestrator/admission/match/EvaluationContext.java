@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.admission.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.cel.Authority;
@@ -11,6 +9,11 @@ import dev.keelson.orchestrator.cel.Expression;
 import dev.keelson.orchestrator.cel.Values;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admission.v1.AdmissionRequest;
+import dev.keelson.orchestrator.types.authentication.v1.UserInfo;
+import dev.keelson.orchestrator.types.meta.v1.GroupVersionKind;
+import dev.keelson.orchestrator.types.meta.v1.GroupVersionResource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +38,7 @@ public final class EvaluationContext {
     var variables = new HashMap<String, Object>();
     variables.put("object", value(review.object()));
     variables.put("oldObject", value(review.old()));
-    variables.put("request", Values.of(request(review), NO_SCHEMA));
+    variables.put("request", Values.of(request(review).json(), NO_SCHEMA));
     var authority = new RequestAuthority(review.user(), authorizer);
     var subject = review.subject();
     variables.put("authorizer", authority);
@@ -52,27 +55,14 @@ public final class EvaluationContext {
   }
 
   /** The fields of an AdmissionReview about the request, without the objects. */
-  public static ObjectNode request(Review review) {
+  public static AdmissionRequest request(Review review) {
     var subject = review.subject();
-    var resource = subject.resource();
-    var request = JsonNodeFactory.instance.objectNode();
-    kind(request.putObject("kind"), resource, review);
-    resource(request.putObject("resource"), resource);
-    kind(request.putObject("requestKind"), subject.requested(), review);
-    resource(request.putObject("requestResource"), subject.requested());
-    if (!subject.subresource().isEmpty()) {
-      request.put("subResource", subject.subresource()).put("requestSubResource", subject.subresource());
-    }
-    if (!subject.name().isEmpty()) {
-      request.put("name", subject.name());
-    }
-    if (!subject.namespace().isEmpty()) {
-      request.put("namespace", subject.namespace());
-    }
-    request.put("operation", review.operation().name()).put("dryRun", review.dryRun());
-    user(request.putObject("userInfo"), review);
-    request.set("options", options(review));
-    return request;
+    return AdmissionRequest.empty()
+        .setKind(kind(subject.resource(), review)).setResource(resource(subject.resource()))
+        .setRequestKind(kind(subject.requested(), review)).setRequestResource(resource(subject.requested()))
+        .setSubResource(subject.subresource()).setRequestSubResource(subject.subresource())
+        .setName(subject.name()).setNamespace(subject.namespace()).setOperation(review.operation().name())
+        .setDryRun(review.dryRun()).setUserInfo(user(review)).setOptions(options(review)).omitEmpty();
   }
 
   /** Their kind follows the operation, so a patch has those of an update or a creation. */
@@ -86,33 +76,26 @@ public final class EvaluationContext {
     };
   }
 
-  private static void resource(ObjectNode node, Resource resource) {
-    version(node, resource.version()).put("resource", resource.plural());
+  private static GroupVersionResource resource(Resource resource) {
+    return GroupVersionResource.empty()
+        .setGroup(resource.group()).setVersion(resource.version().version()).setResource(resource.plural());
   }
 
   /** Some subresources are asked for with objects of another kind than their resource's. */
-  private static void kind(ObjectNode node, Resource resource, Review review) {
-    var object = review.object().or(review::old).filter(there -> ConvertedReview.isOfItsOwnKind(there, resource));
-    version(node, object.map(own -> GroupVersion.of(own.path("apiVersion").asText())).orElse(resource.version()))
-        .put("kind", object.map(own -> own.path("kind").asText()).orElse(resource.kind()));
+  private static GroupVersionKind kind(Resource resource, Review review) {
+    var object = review.object().or(review::old).filter(there -> ConvertedReview.isOfItsOwnKind(there, resource))
+        .map(ApiObject::of);
+    var version = object.map(own -> GroupVersion.of(own.apiVersion())).orElse(resource.version());
+    return GroupVersionKind.empty().setGroup(version.group()).setVersion(version.version())
+        .setKind(object.map(ApiObject::kind).orElse(resource.kind()));
   }
 
-  private static ObjectNode version(ObjectNode node, GroupVersion version) {
-    return node.put("group", version.group()).put("version", version.version());
-  }
-
-  private static void user(ObjectNode node, Review review) {
+  private static UserInfo user(Review review) {
     var user = review.user();
-    node.put("username", user.name());
+    var info = UserInfo.empty().setUsername(user.name());
     if (!user.uid().isEmpty()) {
-      node.put("uid", user.uid());
+      info.setUid(user.uid());
     }
-    var groups = node.putArray("groups");
-    user.groups().forEach(groups::add);
-    var extra = node.putObject("extra");
-    user.extra().forEach((name, values) -> {
-      var texts = extra.putArray(name);
-      values.forEach(texts::add);
-    });
+    return info.setGroups(user.groups()).setExtra(user.extra());
   }
 }

@@ -1,10 +1,14 @@
 package dev.keelson.orchestrator.admission.match;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MatchCondition;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhook;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
+import dev.keelson.orchestrator.view.KeyedList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,29 +22,32 @@ public final class ExpressionCheck {
   /**
    * What is wrong with the match conditions of webhooks.
    *
-   * @param old missing when the configuration is new; if it has the same conditions, they are not judged again
+   * @param old absent when the configuration is new; if it has the same conditions, they are not judged again
    */
-  public static List<FieldError> ofWebhooks(JsonNode configuration, JsonNode old, Release release) {
+  public static List<FieldError> ofWebhooks(ApiObject configuration, ApiObject old, Release release) {
     var errors = new ArrayList<FieldError>();
     var conditions = conditions(configuration);
     if (!conditions.equals(conditions(old))) {
       var language = language(old, release);
       for (int i = 0; i < conditions.size(); i++) {
-        errors.addAll(errors("webhooks[" + i + "]." + CONDITIONS, conditions.get(i), "expression", "bool", language));
+        var expressions = conditions.get(i).stream().map(MatchCondition::expression).toList();
+        errors.addAll(errors("webhooks[" + i + "]." + CONDITIONS, expressions, "expression", "bool", language));
       }
     }
     return errors;
   }
 
   /** The language of new expressions. Those of the old object keep the libraries of later releases. */
-  public static Language language(JsonNode old, Release release) {
-    var stored = new ArrayList<>(old.findValuesAsText("expression"));
-    stored.addAll(old.findValuesAsText("messageExpression"));
+  public static Language language(ApiObject old, Release release) {
+    var stored = new ArrayList<>(old.json().findValuesAsText("expression"));
+    stored.addAll(old.json().findValuesAsText("messageExpression"));
     return Vocabulary.strict().in(release).keeping(stored);
   }
 
-  private static List<JsonNode> conditions(JsonNode configuration) {
-    return configuration.path("webhooks").valueStream().map(webhook -> webhook.path(CONDITIONS)).toList();
+  /** Validating webhooks have them in the same place. */
+  private static List<KeyedList<MatchCondition>> conditions(ApiObject configuration) {
+    return MutatingWebhookConfiguration.of(configuration.json()).webhooks().stream()
+        .map(MutatingWebhook::matchConditions).toList();
   }
 
   /**
@@ -49,10 +56,10 @@ public final class ExpressionCheck {
    * @param path of the list
    * @param type that they must have
    */
-  public static List<FieldError> errors(String path, JsonNode list, String field, String type, Language language) {
+  public static List<FieldError> errors(String path, List<String> list, String field, String type, Language language) {
     var errors = new ArrayList<FieldError>();
     for (int i = 0; i < list.size(); i++) {
-      error(path + "[" + i + "]." + field, list.get(i).path(field).asText(""), type, language).ifPresent(errors::add);
+      error(path + "[" + i + "]." + field, list.get(i), type, language).ifPresent(errors::add);
     }
     return errors;
   }

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.admission.match;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
 import dev.keelson.orchestrator.cel.Expression;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MatchCondition;
 import java.util.List;
 import java.util.Map;
 
@@ -15,9 +15,9 @@ public final class MatchConditions {
     this.conditions = conditions;
   }
 
-  public static MatchConditions of(JsonNode conditions) {
-    return new MatchConditions(conditions.valueStream()
-        .map(condition -> EvaluationContext.compile(condition.path("expression").asText())).toList());
+  public static MatchConditions of(List<MatchCondition> conditions) {
+    return new MatchConditions(conditions.stream()
+        .map(condition -> EvaluationContext.compile(condition.expression())).toList());
   }
 
   /**

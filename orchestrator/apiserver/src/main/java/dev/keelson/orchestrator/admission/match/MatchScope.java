@@ -1,12 +1,15 @@
 package dev.keelson.orchestrator.admission.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MatchPolicyType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MatchResources;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhook;
+import dev.keelson.orchestrator.types.admissionregistration.v1.NamedRuleWithOperations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,34 +17,29 @@ import java.util.stream.Stream;
 /**
  * Which writes a webhook, a policy or a binding applies to.
  *
- * @param rules each with operations, groups, versions and resources; missing for all writes, empty for none
+ * @param rules each with operations, groups, versions and resources; absent for all writes, an empty list for none
  * @param exceptions what is left out all the same
  * @param exact whether rules name the version that the client speaks, not any version of the same objects
  * @param object labels of the object, or of the one that it replaces
  * @param namespace labels of the object's namespace
  */
 public record MatchScope(
-    JsonNode rules, JsonNode exceptions, boolean exact, LabelSelector object, LabelSelector namespace) {
+    Optional<List<NamedRuleWithOperations>> rules, List<NamedRuleWithOperations> exceptions, boolean exact,
+    LabelSelector object, LabelSelector namespace) {
   /** Of a webhook; one without rules is for nothing yet: some servers write their own when they start. */
-  public static MatchScope ofWebhook(JsonNode webhook) {
-    var rules = webhook.path("rules");
-    return new MatchScope(rules.isArray() ? rules : JsonNodeFactory.instance.arrayNode(), MissingNode.getInstance(),
-        isExact(webhook), selector(webhook, "objectSelector"), selector(webhook, "namespaceSelector"));
+  public static MatchScope ofWebhook(MutatingWebhook webhook) {
+    var rules = webhook.rules().stream().map(rule -> NamedRuleWithOperations.of(rule.json())).toList();
+    return new MatchScope(Optional.of(rules), List.of(), webhook.matchPolicy() == MatchPolicyType.EXACT,
+        webhook.hasObjectSelector() ? LabelSelector.of(webhook.objectSelector()) : LabelSelector.EVERYTHING,
+        webhook.hasNamespaceSelector() ? LabelSelector.of(webhook.namespaceSelector()) : LabelSelector.EVERYTHING);
   }
 
   /** Of a policy or a binding (MatchResources); one that says nothing means all. */
-  public static MatchScope ofResources(JsonNode match) {
-    var rules = match.path("resourceRules");
-    return new MatchScope(rules.isEmpty() ? MissingNode.getInstance() : rules, match.path("excludeResourceRules"),
-        isExact(match), selector(match, "objectSelector"), selector(match, "namespaceSelector"));
-  }
-
-  private static boolean isExact(JsonNode owner) {
-    return owner.path("matchPolicy").asText().equals("Exact");
-  }
-
-  private static LabelSelector selector(JsonNode owner, String field) {
-    return owner.path(field).isObject() ? LabelSelector.of(owner.path(field)) : LabelSelector.EVERYTHING;
+  public static MatchScope ofResources(MatchResources match) {
+    return new MatchScope(match.resourceRules().isEmpty() ? Optional.empty() : Optional.of(match.resourceRules()),
+        match.excludeResourceRules(), match.matchPolicy() == MatchPolicyType.EXACT,
+        match.hasObjectSelector() ? LabelSelector.of(match.objectSelector()) : LabelSelector.EVERYTHING,
+        match.hasNamespaceSelector() ? LabelSelector.of(match.namespaceSelector()) : LabelSelector.EVERYTHING);
   }
 
   /** In which version a write is of interest; empty when it is of none. */
@@ -57,7 +55,7 @@ public record MatchScope(
     if (forms.stream().anyMatch(as -> Rules.any(exceptions, review, as))) {
       return Optional.empty();
     }
-    return forms.stream().filter(as -> rules.isMissingNode() || Rules.any(rules, review, as)).findFirst();
+    return forms.stream().filter(as -> rules.isEmpty() || Rules.any(rules.get(), review, as)).findFirst();
   }
 
   private boolean isSelected(Review review) {
@@ -79,6 +77,6 @@ public record MatchScope(
   }
 
   private static boolean has(Optional<? extends JsonNode> object, LabelSelector selector) {
-    return object.filter(there -> selector.matches(there.path("metadata").path("labels"))).isPresent();
+    return object.filter(there -> selector.matches(ApiObject.of(there).metadata().labels())).isPresent();
   }
 }

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.codec.Decoded;
 import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.Schema;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -24,8 +25,8 @@ public final class PatchedObjects {
 
   /** A subresource may have an object of another kind, such as a Scale. Empty if that kind is unknown. */
   public Optional<Target> target(Resource resource, ObjectNode object) {
-    var apiVersion = object.path("apiVersion").asText();
-    var kind = object.path("kind").asText();
+    var apiVersion = ApiObject.of(object).apiVersion();
+    var kind = ApiObject.of(object).kind();
     return kind.equals(resource.kind())
         ? Optional.of(new Target(resource.version().toString(), kind, resource.shape()))
         : schema.kind(apiVersion, kind).map(own -> new Target(apiVersion, kind, own.shape()));
@@ -35,7 +36,7 @@ public final class PatchedObjects {
   public Decoded read(Resource resource, ObjectNode object) {
     var read = target(resource, object).map(target -> codec.decode(object, target))
         .orElseGet(() -> new Decoded(object, List.of()));
-    if (object.path("kind").asText().equals(resource.kind())) {
+    if (ApiObject.of(object).kind().equals(resource.kind())) {
       defaults.accept(resource, read.object());
     }
     return read;

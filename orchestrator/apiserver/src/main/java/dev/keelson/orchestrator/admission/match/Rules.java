@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.admission.match;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.admissionregistration.v1.NamedRuleWithOperations;
+import java.util.List;
 
 /** Matches operations and resources (RuleWithOperations). */
 final class Rules {
@@ -11,22 +12,21 @@ final class Rules {
   private Rules() {}
 
   /** Whether one of them is about a write, seen as one to this version of its resource. */
-  static boolean any(JsonNode rules, Review review, Resource as) {
-    return rules.valueStream().anyMatch(rule -> matches(rule, review, as));
+  static boolean any(List<NamedRuleWithOperations> rules, Review review, Resource as) {
+    return rules.stream().anyMatch(rule -> matches(rule, review, as));
   }
 
-  private static boolean matches(JsonNode rule, Review review, Resource as) {
-    return has(rule.path("operations"), review.operation().name())
-        && has(rule.path("apiGroups"), as.group())
-        && has(rule.path("apiVersions"), as.version().version())
-        && rule.path("resources").valueStream()
-            .anyMatch(each -> isResource(each.asText(), as.plural(), review.subject().subresource()))
-        && isScope(rule.path("scope").asText(ALL), review)
-        && (rule.path("resourceNames").isEmpty() || has(rule.path("resourceNames"), review.subject().name()));
+  private static boolean matches(NamedRuleWithOperations rule, Review review, Resource as) {
+    return has(rule.operations().texts(), review.operation().name())
+        && has(rule.apiGroups(), as.group())
+        && has(rule.apiVersions(), as.version().version())
+        && rule.resources().stream().anyMatch(each -> isResource(each, as.plural(), review.subject().subresource()))
+        && (!rule.hasScope() || isScope(rule.scopeText(), review))
+        && (rule.resourceNames().isEmpty() || has(rule.resourceNames(), review.subject().name()));
   }
 
-  private static boolean has(JsonNode list, String value) {
-    return list.valueStream().map(JsonNode::asText).anyMatch(each -> each.equals(ALL) || each.equals(value));
+  private static boolean has(List<String> list, String value) {
+    return list.contains(ALL) || list.contains(value);
   }
 
   /** {@code pods}, {@code pods/status}, <code>pods/*</code>, {@code *}; the last without subresources. */

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 
 /** Approving a certificate request needs permission to approve for its signer. */
 final class CertificateApproval implements Checker {
@@ -15,11 +16,10 @@ final class CertificateApproval implements Checker {
 
   @Override
   public void check(Review review) {
-    if (!review.subject().is(Signers.GROUP, Signers.REQUESTS, "approval")
-        || review.operation() != Operation.UPDATE) {
+    if (!review.subject().is(CertificateSigningRequest.TYPE, "approval") || review.operation() != Operation.UPDATE) {
       return;
     }
-    var signer = review.old().map(Signers::of).orElse("");
+    var signer = review.old(CertificateSigningRequest.TYPE).map(request -> request.spec().signerName()).orElse("");
     if (!Signers.allows(permission, review.user(), "approve", signer)) {
       throw review.forbidden("user not permitted to approve requests with signerName \"" + signer + "\"");
     }

@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 
 /** Adding a certificate to a request needs permission to sign for its signer. */
 final class CertificateSigning implements Checker {
@@ -16,20 +16,16 @@ final class CertificateSigning implements Checker {
 
   @Override
   public void check(Review review) {
-    if (!review.subject().is(Signers.GROUP, Signers.REQUESTS, "status")
-        || review.operation() != Operation.UPDATE) {
+    if (!review.subject().is(CertificateSigningRequest.TYPE, "status") || review.operation() != Operation.UPDATE) {
       return;
     }
-    var before = review.old().map(request -> request.path("status")).orElseThrow();
-    var after = review.object().map(request -> request.path("status")).orElseThrow();
-    boolean same = isSame(before, after, "certificate") && isSame(before, after, "conditions");
-    var signer = review.old().map(Signers::of).orElse("");
+    var before = review.old(CertificateSigningRequest.TYPE).orElseThrow().status();
+    var after = review.object(CertificateSigningRequest.TYPE).orElseThrow().status();
+    boolean same = before.certificateText().equals(after.certificateText())
+        && before.conditions().equals(after.conditions());
+    var signer = review.old(CertificateSigningRequest.TYPE).map(request -> request.spec().signerName()).orElse("");
     if (!same && !Signers.allows(permission, review.user(), "sign", signer)) {
       throw review.forbidden("user not permitted to sign requests with signerName \"" + signer + "\"");
     }
-  }
-
-  private static boolean isSame(JsonNode before, JsonNode after, String field) {
-    return before.path(field).equals(after.path(field));
   }
 }

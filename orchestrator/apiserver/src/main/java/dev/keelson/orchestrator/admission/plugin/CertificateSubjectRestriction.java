@@ -1,11 +1,9 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Checker;
-import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pki.SigningRequest;
-import java.util.Base64;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.util.List;
 
 /** Rejects requests for client certificates of the group system:masters. */
@@ -15,20 +13,19 @@ final class CertificateSubjectRestriction implements Checker {
 
   @Override
   public void check(Review review) {
-    if (!review.subject().is(Signers.GROUP, Signers.REQUESTS) || review.operation() != Operation.CREATE) {
+    if (!review.creates(CertificateSigningRequest.TYPE)) {
       return;
     }
-    review.object().filter(request -> Signers.of(request).equals(SIGNER)).ifPresent(request -> {
-      if (organizations(review, request).contains(MASTERS)) {
+    review.object(CertificateSigningRequest.TYPE).ifPresent(request -> {
+      if (request.spec().signerName().equals(SIGNER) && organizations(review, request).contains(MASTERS)) {
         throw review.forbidden("use of " + SIGNER + " signer with " + MASTERS + " group is not allowed");
       }
     });
   }
 
-  private static List<String> organizations(Review review, JsonNode request) {
+  private static List<String> organizations(Review review, CertificateSigningRequest request) {
     try {
-      var pem = Base64.getDecoder().decode(request.path("spec").path("request").asText(""));
-      return SigningRequest.parse(pem).organizations();
+      return SigningRequest.parse(request.spec().request()).organizations();
     } catch (IllegalArgumentException broken) {
       throw review.forbidden("failed to parse CSR: " + broken.getMessage());
     }

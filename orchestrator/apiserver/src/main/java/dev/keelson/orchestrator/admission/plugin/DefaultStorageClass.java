@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
-import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.object.DefaultClass;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 
 /** Sets the default storage class for a claim without one; an empty name means none. */
 final class DefaultStorageClass implements Mutator {
@@ -19,15 +19,15 @@ final class DefaultStorageClass implements Mutator {
 
   @Override
   public void mutate(Review review) {
-    if (review.subject().is("", "persistentvolumeclaims") && review.operation() == Operation.CREATE) {
-      review.object().ifPresent(this::choose);
+    if (review.creates(PersistentVolumeClaim.TYPE)) {
+      review.object(PersistentVolumeClaim.TYPE).ifPresent(this::choose);
     }
   }
 
-  private void choose(ObjectNode claim) {
-    if (new ClaimView(claim).wantsDefaultClass()) {
-      DefaultClass.of(lookup.list("storage.k8s.io", "storageclasses", ""), VolumeAnnotations.DEFAULT_CLASS)
-          .ifPresent(name -> claim.withObjectProperty("spec").put("storageClassName", name));
+  private void choose(PersistentVolumeClaim claim) {
+    if (VolumeClaims.wantsDefaultClass(claim)) {
+      DefaultClass.among(lookup.list(StorageClass.TYPE, ""), VolumeAnnotations.DEFAULT_CLASS)
+          .ifPresent(name -> claim.editSpec().setStorageClassName(name));
     }
   }
 }

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,13 +11,13 @@ import java.util.stream.Collectors;
 final class DenyServiceExternalIps implements Checker {
   @Override
   public void check(Review review) {
-    if (review.subject().is("", "services") && !addresses(review.old()).containsAll(addresses(review.object()))) {
+    if (review.subject().is(Service.TYPE)
+        && !addresses(review.old(Service.TYPE)).containsAll(addresses(review.object(Service.TYPE)))) {
       throw review.forbidden("Use of external IPs is denied by admission control");
     }
   }
 
-  private static Set<String> addresses(Optional<ObjectNode> service) {
-    return service.stream().flatMap(object -> object.path("spec").path("externalIPs").valueStream())
-        .map(JsonNode::asText).collect(Collectors.toSet());
+  private static Set<String> addresses(Optional<Service> service) {
+    return service.stream().flatMap(object -> object.spec().externalIPs().stream()).collect(Collectors.toSet());
   }
 }

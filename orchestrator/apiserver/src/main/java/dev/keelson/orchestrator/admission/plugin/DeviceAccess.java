@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
@@ -13,11 +12,21 @@ import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.device.DeviceIds;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
+import dev.keelson.orchestrator.types.resource.v1.AllocatedDeviceStatus;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.DeviceRequestAllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimStatus;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimTemplate;
 import dev.keelson.orchestrator.user.User;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,34 +60,38 @@ public final class DeviceAccess implements Checker {
     }
     var object = review.object().get();
     var errors = new ArrayList<FieldError>();
-    if (subject.is(GROUP, CLAIMS, "status")) {
-      checkStatus(review, object.path("status"), review.old().orElseThrow().path("status"), errors);
+    if (subject.is(ResourceClaim.TYPE, "status")) {
+      var old = review.old(ResourceClaim.TYPE).orElseThrow();
+      checkStatus(review, ResourceClaim.of(object).status(), old.status(), errors);
     } else if (review.operation() == Operation.CREATE) {
-      var spec = subject.is(GROUP, CLAIMS) ? object.path("spec") : object.path("spec").path("spec");
-      checkAdmin(review, spec.at("/devices/requests"), "/exactly/adminAccess", "spec.devices.requests", errors);
+      var spec = subject.is(ResourceClaim.TYPE)
+          ? ResourceClaim.of(object).spec() : ResourceClaimTemplate.of(object).spec().spec();
+      checkAdmin(review, spec.devices().requests(), each -> each.exactly().adminAccess(), "spec.devices.requests",
+          errors);
     }
     if (!errors.isEmpty()) {
       throw Refusals.invalid(GROUP, subject.resource().kind(), subject.name(), errors);
     }
   }
 
-  private void checkStatus(Review review, JsonNode status, JsonNode old, List<FieldError> errors) {
-    if (!old.has("allocation")) {
-      checkAdmin(review, status.at("/allocation/devices/results"), "/adminAccess", "status.allocation.devices.results",
-          errors);
+  private void checkStatus(
+      Review review, ResourceClaimStatus status, ResourceClaimStatus old, List<FieldError> errors) {
+    if (!old.hasAllocation()) {
+      checkAdmin(review, status.allocation().devices().results(), DeviceRequestAllocationResult::adminAccess,
+          "status.allocation.devices.results", errors);
     }
     if (!release.has(Feature.DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION)) {
       return;
     }
     var user = review.user();
-    boolean binds = status.has("allocation") != old.has("allocation")
-        || !SemanticEquality.same(status.path("reservedFor"), old.path("reservedFor"));
+    boolean binds = status.hasAllocation() != old.hasAllocation()
+        || !SemanticEquality.same(status.reservedFor().json(), old.reservedFor().json());
     if (binds && !allows(user, "", "binding", "", "")) {
       errors.add(FieldError.forbidden("status", "changing status.allocation or status.reservedFor requires"
           + " resource=\"resourceclaims/binding\", verb=\"update\" or \"patch\" permission at the cluster scope,"
           + " which user \"" + user.name() + "\" lacks"));
     }
-    var prefixes = isOnNodeOf(status.path("allocation"), user)
+    var prefixes = isOnNodeOf(status.allocation(), user)
         ? List.of("associated-node:", "arbitrary-node:") : List.of("arbitrary-node:");
     for (var driver : changedDrivers(status, old)) {
       if (prefixes.stream().noneMatch(each -> allows(user, each, "driver", review.subject().namespace(), driver))) {
@@ -90,11 +103,11 @@ public final class DeviceAccess implements Checker {
     }
   }
 
-  private void checkAdmin(Review review, JsonNode list, String flag, String path, List<FieldError> errors) {
-    var first = IntStream.range(0, list.size()).filter(index -> list.path(index).at(flag).asBoolean()).findFirst();
-    if (first.isPresent() && lookup.read("", "namespaces", "", review.subject().namespace())
-        .filter(namespace -> namespace.path("metadata").path("labels").path(ADMIN_LABEL).asText().equals("true"))
-        .isEmpty()) {
+  private <T> void checkAdmin(
+      Review review, List<T> list, Function<T, Optional<Boolean>> flag, String path, List<FieldError> errors) {
+    var first = IntStream.range(0, list.size()).filter(index -> flag.apply(list.get(index)).orElse(false)).findFirst();
+    if (first.isPresent() && lookup.read(Namespace.TYPE, "", review.subject().namespace())
+        .filter(namespace -> namespace.label(ADMIN_LABEL).equals("true")).isEmpty()) {
       errors.add(FieldError.forbidden(path + "[" + first.getAsInt() + "].adminAccess",
           "admin access to devices requires the `" + ADMIN_LABEL + ": true` label on the containing namespace"));
     }
@@ -107,25 +120,30 @@ public final class DeviceAccess implements Checker {
   }
 
   /** Who deallocates a claim removes the reports about its devices, and needs no driver's permission for that. */
-  private static Set<String> changedDrivers(JsonNode status, JsonNode old) {
-    var allocated = DeviceIds.allocated(status.path("allocation"));
-    var before = old.path("devices").valueStream().filter(device -> allocated.contains(DeviceIds.of(device))).toList();
-    var after = status.path("devices").valueStream().toList();
+  private static Set<String> changedDrivers(ResourceClaimStatus status, ResourceClaimStatus old) {
+    var allocated = DeviceIds.allocated(status.allocation());
+    var before = old.devices().stream().filter(device -> allocated.contains(DeviceIds.of(device))).toList();
+    var after = status.devices();
     return Stream.concat(missingIn(before, after), missingIn(after, before))
-        .map(device -> device.path("driver").asText()).collect(Collectors.toCollection(TreeSet::new));
+        .map(AllocatedDeviceStatus::driver).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Stream<JsonNode> missingIn(List<JsonNode> list, List<JsonNode> others) {
-    return others.stream().filter(other -> list.stream().noneMatch(each -> SemanticEquality.same(each, other)));
+  private static Stream<AllocatedDeviceStatus> missingIn(
+      List<AllocatedDeviceStatus> list, List<AllocatedDeviceStatus> others) {
+    return others.stream()
+        .filter(other -> list.stream().noneMatch(each -> SemanticEquality.same(each.json(), other.json())));
   }
 
   /** Whether the devices are on one node, and the user's token belongs to a pod there. */
-  private static boolean isOnNodeOf(JsonNode allocation, User user) {
-    var terms = allocation.at("/nodeSelector/nodeSelectorTerms");
-    var fields = terms.path(0).path("matchFields");
-    var nodes = fields.path(0).path("values").valueStream().map(JsonNode::asText).toList();
-    return user.name().startsWith("system:serviceaccount:") && terms.size() == 1 && fields.size() == 1
-        && fields.path(0).path("operator").asText().equals("In") && terms.path(0).path("matchExpressions").isEmpty()
+  private static boolean isOnNodeOf(AllocationResult allocation, User user) {
+    var terms = allocation.nodeSelector().nodeSelectorTerms();
+    if (terms.size() != 1 || terms.getFirst().matchFields().size() != 1) {
+      return false;
+    }
+    var field = terms.getFirst().matchFields().getFirst();
+    var nodes = field.values();
+    return user.name().startsWith("system:serviceaccount:")
+        && field.operator() == NodeSelectorOperator.IN && terms.getFirst().matchExpressions().isEmpty()
         && nodes.size() == 1 && nodes.equals(user.extra().get(TOKEN_NODE));
   }
 }

@@ -1,18 +1,15 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.resource.v1.Device;
+import dev.keelson.orchestrator.types.resource.v1.DeviceTaint;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import java.time.InstantSource;
-import java.util.stream.Stream;
+import java.util.List;
 
 /** Sets {@code timeAdded} of the taints in a ResourceSlice, from which tolerations count. It cannot be disabled. */
 public final class DeviceTaintTimes implements Mutator {
-  private static final String TIME = "timeAdded";
-
   private final InstantSource clock;
 
   public DeviceTaintTimes(InstantSource clock) {
@@ -21,20 +18,21 @@ public final class DeviceTaintTimes implements Mutator {
 
   @Override
   public void mutate(Review review) {
-    if (review.subject().is("resource.k8s.io", "resourceslices") && review.object().isPresent()) {
-      var old = review.old().map(slice -> slice.at("/spec/devices")).orElse(MissingNode.getInstance());
-      review.object().get().at("/spec/devices").forEach(device -> complete(device, old));
+    if (review.subject().is(ResourceSlice.TYPE) && review.object().isPresent()) {
+      var old = review.old(ResourceSlice.TYPE).orElse(ResourceSlice.ABSENT).spec().devices();
+      review.object(ResourceSlice.TYPE).get().spec().devices().forEach(device -> complete(device, old));
     }
   }
 
   /** A taint that the device had before keeps its time: else each update would postpone evictions. */
-  private void complete(JsonNode device, JsonNode oldDevices) {
-    for (var each : device.path("taints")) {
-      if (each instanceof ObjectNode taint && !taint.hasNonNull(TIME)) {
-        taint.put(TIME, oldDevices.valueStream().filter(old -> old.path("name").equals(device.path("name")))
-            .flatMap(old -> old.path("taints").valueStream())
-            .filter(old -> Stream.of("key", "value", "effect").allMatch(key -> old.path(key).equals(taint.path(key))))
-            .findFirst().map(old -> old.path(TIME).textValue()).orElseGet(() -> Times.seconds(clock.instant())));
+  private void complete(Device device, List<Device> oldDevices) {
+    for (var taint : device.taints()) {
+      if (!taint.hasTimeAdded()) {
+        taint.setTimeAdded(oldDevices.stream().filter(old -> old.name().equals(device.name()))
+            .flatMap(old -> old.taints().stream())
+            .filter(old -> old.key().equals(taint.key()) && old.value().equals(taint.value())
+                && old.effectText().equals(taint.effectText()))
+            .findFirst().flatMap(DeviceTaint::timeAdded).orElseGet(clock::instant));
       }
     }
   }

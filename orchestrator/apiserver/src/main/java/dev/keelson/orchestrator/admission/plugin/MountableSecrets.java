@@ -1,10 +1,16 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.status.Refusal;
-import java.util.HashSet;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.LocalObjectReference;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Enforces the annotation by which a service account restricts its pods to the secrets that it lists. */
 final class MountableSecrets {
@@ -13,67 +19,58 @@ final class MountableSecrets {
   private static final Set<String> YES = Set.of("1", "t", "T", "true", "TRUE", "True");
 
   private final Review review;
-  private final JsonNode account;
+  private final ServiceAccount account;
   private final Set<String> secrets;
 
-  private MountableSecrets(Review review, JsonNode account) {
+  private MountableSecrets(Review review, ServiceAccount account) {
     this.review = review;
     this.account = account;
-    this.secrets = names(account.path("secrets"));
+    this.secrets = account.secrets().stream().map(ObjectReference::name).collect(Collectors.toSet());
   }
 
-  private static boolean isEnforced(JsonNode account) {
-    return YES.contains(account.path("metadata").path("annotations").path(ENFORCED).asText(""));
+  private static boolean isEnforced(ServiceAccount account) {
+    return YES.contains(account.annotation(ENFORCED));
   }
 
   /** All that a new pod names. */
-  static void check(Review review, JsonNode account, JsonNode spec) {
+  static void check(Review review, ServiceAccount account, PodSpec spec) {
     if (isEnforced(account)) {
       var mountable = new MountableSecrets(review, account);
-      mountable.volumes(spec.path("volumes"));
-      mountable.containers("init container", spec.path("initContainers"));
-      mountable.containers("container", spec.path("containers"));
-      mountable.pulling(spec.path("imagePullSecrets"));
+      mountable.volumes(spec.volumes());
+      mountable.containers("init container", spec.initContainers());
+      mountable.containers("container", spec.containers());
+      mountable.pulling(spec.imagePullSecrets());
     }
   }
 
   /** What ephemeral containers name, which come later. */
-  static void checkEphemeral(Review review, JsonNode account, JsonNode spec) {
+  static void checkEphemeral(Review review, ServiceAccount account, PodSpec spec) {
     if (isEnforced(account)) {
-      new MountableSecrets(review, account).containers("ephemeral container", spec.path("ephemeralContainers"));
+      new MountableSecrets(review, account).containers("ephemeral container",
+          spec.ephemeralContainers().stream().map(each -> Container.of(each.json())).toList());
     }
   }
 
-  private static Set<String> names(JsonNode references) {
-    var names = new HashSet<String>();
-    references.forEach(reference -> names.add(name(reference)));
-    return names;
-  }
-
-  private static String name(JsonNode reference) {
-    return reference.path("name").asText("");
-  }
-
-  private void volumes(JsonNode volumes) {
+  private void volumes(List<Volume> volumes) {
     for (var volume : volumes) {
-      if (volume.hasNonNull("secret")) {
-        require(volume.path("secret").path("secretName").asText(""), "volume with");
+      if (volume.hasSecret()) {
+        require(volume.secret().secretName(), "volume with");
       }
     }
   }
 
-  private void containers(String word, JsonNode containers) {
+  private void containers(String word, List<Container> containers) {
     for (var container : containers) {
-      var who = word + " " + name(container);
-      for (var variable : container.path("env")) {
-        var key = variable.path("valueFrom").path("secretKeyRef");
-        if (key.isObject()) {
-          require(name(key), who + " with envVar " + name(variable) + " referencing");
+      var who = word + " " + container.name();
+      for (var variable : container.env()) {
+        var key = variable.valueFrom().secretKeyRef();
+        if (key.isPresent()) {
+          require(key.name(), who + " with envVar " + variable.name() + " referencing");
         }
       }
-      for (var source : container.path("envFrom")) {
-        if (source.path("secretRef").isObject()) {
-          require(name(source.path("secretRef")), who + " with envFrom referencing");
+      for (var source : container.envFrom()) {
+        if (source.secretRef().isPresent()) {
+          require(source.secretRef().name(), who + " with envFrom referencing");
         }
       }
     }
@@ -85,10 +82,10 @@ final class MountableSecrets {
     }
   }
 
-  private void pulling(JsonNode references) {
-    var allowed = names(account.path("imagePullSecrets"));
+  private void pulling(List<LocalObjectReference> references) {
+    var allowed = account.imagePullSecrets().stream().map(LocalObjectReference::name).collect(Collectors.toSet());
     for (int i = 0; i < references.size(); i++) {
-      var secret = name(references.path(i));
+      var secret = references.get(i).name();
       if (!allowed.contains(secret)) {
         throw refused("imagePullSecrets[" + i + "].name=\"" + secret + "\"", "imagePullSecret");
       }
@@ -96,7 +93,7 @@ final class MountableSecrets {
   }
 
   private Refusal refused(String what, String kind) {
-    return review.forbidden(what + " is not allowed because service account " + name(account.path("metadata"))
+    return review.forbidden(what + " is not allowed because service account " + account.name()
         + " does not reference that " + kind);
   }
 }

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
@@ -9,6 +8,9 @@ import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.authorization.v1.LocalSubjectAccessReview;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.NamespacePhase;
 import java.util.List;
 import java.util.Set;
 
@@ -25,7 +27,7 @@ final class NamespaceLifecycle implements Mutator {
   @Override
   public void mutate(Review review) {
     var subject = review.subject();
-    if (subject.is("", "namespaces")) {
+    if (subject.is(Namespace.TYPE)) {
       if (review.operation() == Operation.DELETE && IMMORTAL.contains(subject.name())) {
         throw review.forbidden("this namespace may not be deleted");
       }
@@ -39,13 +41,13 @@ final class NamespaceLifecycle implements Mutator {
 
   /** Permissions may be checked for namespaces that do not exist. */
   private static boolean isQuestion(Review.Subject subject) {
-    return subject.is("authorization.k8s.io", "localsubjectaccessreviews");
+    return subject.is(LocalSubjectAccessReview.TYPE);
   }
 
   private void check(Review review, String namespace) {
-    var found = lookup.sureView("", "namespaces", "", namespace)
+    var found = lookup.sureView(Namespace.TYPE, "", namespace)
         .orElseThrow(() -> Refusals.notFound("", "namespaces", namespace));
-    if (review.operation() != Operation.CREATE || !isGoing(found)) {
+    if (review.operation() != Operation.CREATE || found.status().phase() != NamespacePhase.TERMINATING) {
       return;
     }
     var refused = review.forbidden(
@@ -53,9 +55,5 @@ final class NamespaceLifecycle implements Mutator {
     var cause = new Cause(Refusal.NAMESPACE_TERMINATING, "namespace " + namespace + " is being terminated",
         "metadata.namespace");
     throw new Refusal(refused.reason(), refused.text(), refused.details().orElse(Details.NONE).with(List.of(cause)));
-  }
-
-  private static boolean isGoing(JsonNode namespace) {
-    return namespace.path("status").path("phase").asText("").equals("Terminating");
   }
 }

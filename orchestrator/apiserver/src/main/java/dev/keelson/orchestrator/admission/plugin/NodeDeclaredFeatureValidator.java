@@ -1,11 +1,12 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
-import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pod.NodeFeatures;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,28 +21,28 @@ final class NodeDeclaredFeatureValidator implements Checker {
 
   @Override
   public void check(Review review) {
-    if (review.subject().is("", "pods", "resize")) {
-      var spec = review.object().orElseThrow().path("spec");
-      var old = review.old().orElseThrow().path("spec");
+    if (review.subject().is(Pod.TYPE, "resize")) {
+      var spec = review.object(Pod.TYPE).orElseThrow().spec();
+      var old = review.old(Pod.TYPE).orElseThrow().spec();
       if (!spec.equals(old)) {
         require(review, "pod update", spec, () -> NodeFeatures.neededForResize(spec, old));
       }
-    } else if (review.subject().is("", "pods") && review.operation() == Operation.CREATE) {
-      var pod = review.object().orElseThrow();
+    } else if (review.creates(Pod.TYPE)) {
+      var pod = review.object(Pod.TYPE).orElseThrow();
       // A mirror pod only reports what the node runs already.
-      if (!pod.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
-        require(review, "pod", pod.path("spec"), () -> NodeFeatures.neededBy(pod.path("spec")));
+      if (!pod.metadata().annotations().containsKey("kubernetes.io/config.mirror")) {
+        require(review, "pod", pod.spec(), () -> NodeFeatures.neededBy(pod.spec()));
       }
     }
   }
 
-  private void require(Review review, String what, JsonNode spec, Supplier<List<String>> features) {
-    var name = spec.path("nodeName").asText("");
+  private void require(Review review, String what, PodSpec spec, Supplier<List<String>> features) {
+    var name = spec.nodeName();
     var needed = name.isEmpty() ? List.<String>of() : features.get();
     if (needed.isEmpty()) {
       return;
     }
-    var lacked = lookup.sure("", "nodes", "", name).map(NodeFeatures::lackedBy).orElse(Set.of());
+    var lacked = lookup.sure(Node.TYPE, "", name).map(NodeFeatures::lackedBy).orElse(Set.of());
     var missing = needed.stream().filter(lacked::contains).sorted().toList();
     if (!missing.isEmpty()) {
       throw review.forbidden(what + " requires features " + String.join(", ", missing)

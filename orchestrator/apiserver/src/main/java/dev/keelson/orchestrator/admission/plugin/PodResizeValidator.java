@@ -8,6 +8,8 @@ import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,21 +23,21 @@ final class PodResizeValidator implements Checker {
 
   @Override
   public void check(Review review) {
-    if (!review.subject().is("", "pods", "resize")) {
+    if (!review.subject().is(Pod.TYPE, "resize")) {
       return;
     }
-    var spec = review.object().orElseThrow().path("spec");
-    var node = spec.path("nodeName").asText("");
-    if (node.isEmpty() || spec.equals(review.old().orElseThrow().path("spec"))) {
+    var spec = review.object(Pod.TYPE).orElseThrow().spec();
+    var node = spec.nodeName();
+    if (node.isEmpty() || spec.equals(review.old(Pod.TYPE).orElseThrow().spec())) {
       return;
     }
-    var found = lookup.sure("", "nodes", "", node)
+    var found = lookup.sure(Node.TYPE, "", node)
         .orElseThrow(() -> review.forbidden("node \"" + node + "\" not found"));
-    var system = found.at("/metadata/labels").path("kubernetes.io/os").asText("linux");
+    var system = found.metadata().labels().find("kubernetes.io/os").orElse("linux");
     if (!system.equals("linux")) {
       throw refusal(review, "UnsupportedPlatform", "a resize needs Linux, but node \"" + node + "\" runs " + system);
     }
-    fit(review, PodAmounts.requests(spec), Amounts.of(found.path("status").path("allocatable")));
+    fit(review, PodAmounts.requests(spec), Amounts.of(found.status().allocatable()));
   }
 
   private static void fit(Review review, Amounts requests, Amounts allocatable) {

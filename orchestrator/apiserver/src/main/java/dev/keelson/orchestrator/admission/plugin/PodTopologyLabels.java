@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Binding;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 
 /** Copies a node's zone and region to the pods that are assigned to it, which can read them by the downward API. */
@@ -24,20 +26,20 @@ final class PodTopologyLabels implements Mutator {
       return;
     }
     var subject = review.subject();
-    if (subject.is("", "pods")) {
-      review.object().ifPresent(pod -> copy(pod.path("spec").path("nodeName").asText(""), pod));
-    } else if (subject.is("", "pods", "binding") || subject.is("", "bindings")) {
+    if (subject.is(Pod.TYPE)) {
+      review.object(Pod.TYPE).ifPresent(pod -> copy(pod.spec().nodeName(), pod));
+    } else if (subject.is(Pod.TYPE, "binding") || subject.is(Binding.TYPE)) {
       // The pod takes the labels of its binding.
-      review.object().ifPresent(binding -> copy(binding.path("target").path("name").asText(""), binding));
+      review.object(Binding.TYPE).ifPresent(binding -> copy(binding.target().name(), binding));
     }
   }
 
-  private void copy(String nodeName, ObjectNode object) {
+  private void copy(String nodeName, ApiObject object) {
     if (nodeName.isEmpty()) {
       return;
     }
-    lookup.view("", "nodes", "", nodeName).map(node -> node.path("metadata").path("labels")).ifPresent(labels ->
-        LABELS.stream().filter(labels::has).forEach(label ->
-            Metadata.of(object).withObjectProperty("labels").set(label, labels.path(label))));
+    lookup.view(Node.TYPE, "", nodeName).map(node -> node.metadata().labels()).ifPresent(labels ->
+        LABELS.stream().filter(labels::containsKey).forEach(label ->
+            object.editMetadata().editLabels().put(label, labels.getOrZero(label))));
   }
 }

@@ -1,21 +1,19 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.scheduling.v1.PriorityClass;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** Sets a pod's priority from its priority class, and prevents a second default class. */
 final class Priority implements Mutator, Checker {
-  private static final String GROUP = "scheduling.k8s.io";
-  private static final String CLASSES = "priorityclasses";
-  private static final String POLICY = "preemptionPolicy";
   private static final String PREEMPTS = "PreemptLowerPriority";
 
   private final Lookup lookup;
@@ -28,21 +26,21 @@ final class Priority implements Mutator, Checker {
 
   @Override
   public void mutate(Review review) {
-    if (review.subject().is("", "pods") && review.operation() != Operation.DELETE) {
-      review.object().ifPresent(pod -> rank(review, pod.withObjectProperty("spec")));
+    if (review.subject().is(Pod.TYPE) && review.operation() != Operation.DELETE) {
+      review.object(Pod.TYPE).ifPresent(pod -> rank(review, pod.editSpec()));
     }
   }
 
   @Override
   public void check(Review review) {
-    if (!review.subject().is(GROUP, CLASSES)) {
+    if (!review.subject().is(PriorityClass.TYPE)) {
       return;
     }
-    review.object().filter(Priority::isDefault).ifPresent(priority ->
-        lookup.list(GROUP, CLASSES, "").stream()
-            .filter(Priority::isDefault)
-            .map(Priority::name)
-            .filter(other -> review.operation() == Operation.CREATE || !other.equals(name(priority)))
+    review.object(PriorityClass.TYPE).filter(PriorityClass::globalDefault).ifPresent(priority ->
+        lookup.list(PriorityClass.TYPE, "").stream()
+            .filter(PriorityClass::globalDefault)
+            .map(PriorityClass::name)
+            .filter(other -> review.operation() == Operation.CREATE || !other.equals(priority.name()))
             .findFirst()
             .ifPresent(other -> {
               throw review.forbidden("PriorityClass " + other + " is already marked as default. Only one default can"
@@ -50,65 +48,56 @@ final class Priority implements Mutator, Checker {
             }));
   }
 
-  private void rank(Review review, ObjectNode spec) {
-    review.old().ifPresent(old -> keep(spec, old.path("spec")));
+  private void rank(Review review, PodSpec spec) {
+    review.old(Pod.TYPE).ifPresent(old -> keep(spec, old.spec()));
     if (review.operation() == Operation.UPDATE && release.atLeast(Release.V1_33)) {
       return; // validation refuses a change
     }
     var priority = priority(review, spec);
-    int value = priority.map(each -> each.path("value").asInt(0)).orElse(0);
-    var policy = priority.map(each -> each.path(POLICY).asText(PREEMPTS)).orElse(PREEMPTS);
-    if (spec.hasNonNull("priority") && spec.path("priority").asInt() != value) {
+    int value = priority.map(PriorityClass::value).orElse(0);
+    var policy = priority.filter(PriorityClass::hasPreemptionPolicy).map(PriorityClass::preemptionPolicyText)
+        .orElse(PREEMPTS);
+    if (spec.priority().orElse(value) != value) {
       throw review.forbidden(("the integer value of priority (%d) must not be provided in pod spec; priority admission"
           + " controller computed %d from the given PriorityClass name").formatted(
-              spec.path("priority").asInt(), value));
+              spec.priority().orElseThrow(), value));
     }
-    if (spec.hasNonNull(POLICY) && !spec.path(POLICY).asText().equals(policy)) {
+    if (spec.hasPreemptionPolicy() && !spec.preemptionPolicyText().equals(policy)) {
       throw review.forbidden(("the string value of PreemptionPolicy (%s) must not be provided in pod spec; priority"
           + " admission controller computed %s from the given PriorityClass name").formatted(
-              spec.path(POLICY).asText(), policy));
+              spec.preemptionPolicyText(), policy));
     }
-    priority.map(Priority::name).filter(name -> !name.isEmpty())
-        .ifPresent(name -> spec.put("priorityClassName", name));
-    spec.put("priority", value).put(POLICY, policy);
+    priority.map(PriorityClass::name).filter(name -> !name.isEmpty()).ifPresent(spec::setPriorityClassName);
+    spec.setPriority(value).setPreemptionPolicyText(policy);
   }
 
   /** An update by a client that does not know priorities keeps the pod's priority. */
-  private static void keep(ObjectNode spec, JsonNode old) {
-    if (!spec.hasNonNull("priority") && old.hasNonNull("priority")) {
-      spec.set("priority", old.path("priority"));
+  private static void keep(PodSpec spec, PodSpec old) {
+    if (!spec.hasPriority()) {
+      old.priority().ifPresent(spec::setPriority);
     }
-    if (!spec.hasNonNull(POLICY) && old.hasNonNull(POLICY)) {
-      spec.set(POLICY, old.path(POLICY));
+    if (!spec.hasPreemptionPolicy() && old.hasPreemptionPolicy()) {
+      spec.setPreemptionPolicyText(old.preemptionPolicyText());
     }
   }
 
-  private Optional<ObjectNode> priority(Review review, JsonNode spec) {
+  private Optional<PriorityClass> priority(Review review, PodSpec spec) {
     if (review.operation() == Operation.UPDATE) {
       // A pod keeps its priority, even if its class has been deleted or another has become the default.
       return Optional.of(stored(review));
     }
-    var name = spec.path("priorityClassName").asText("");
+    var name = spec.priorityClassName();
     if (!name.isEmpty()) {
-      return Optional.of(lookup.sureView(GROUP, CLASSES, "", name)
+      return Optional.of(lookup.sureView(PriorityClass.TYPE, "", name)
           .orElseThrow(() -> review.forbidden("no PriorityClass with name " + name + " was found")));
     }
-    return lookup.views(GROUP, CLASSES, "").stream().filter(Priority::isDefault)
-        .min(Comparator.comparingInt(each -> each.path("value").asInt(0)));
+    return lookup.views(PriorityClass.TYPE, "").stream().filter(PriorityClass::globalDefault)
+        .min(Comparator.comparingInt(PriorityClass::value));
   }
 
-  private static ObjectNode stored(Review review) {
-    var old = review.old().map(pod -> pod.path("spec")).orElseThrow();
-    var asClass = review.object().orElseThrow().objectNode();
-    asClass.put("value", old.path("priority").asInt(0)).put(POLICY, old.path(POLICY).asText(PREEMPTS));
-    return asClass;
-  }
-
-  private static boolean isDefault(JsonNode priority) {
-    return priority.path("globalDefault").asBoolean(false);
-  }
-
-  private static String name(JsonNode priority) {
-    return priority.path("metadata").path("name").asText("");
+  private static PriorityClass stored(Review review) {
+    var old = review.old(Pod.TYPE).orElseThrow().spec();
+    return PriorityClass.empty().setValue(old.priority().orElse(0))
+        .setPreemptionPolicyText(old.hasPreemptionPolicy() ? old.preemptionPolicyText() : PREEMPTS);
   }
 }

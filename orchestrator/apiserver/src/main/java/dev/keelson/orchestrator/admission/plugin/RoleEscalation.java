@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.authz.Aggregation;
 import dev.keelson.orchestrator.authz.Escalation;
 import dev.keelson.orchestrator.authz.RbacKind;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,10 +17,6 @@ import java.util.Optional;
  * the storage of roles.
  */
 public final class RoleEscalation implements Checker {
-  /** Objects that are changed by the garbage collector and by the server itself. */
-  private static final List<String> HOUSEKEEPING =
-      List.of("ownerReferences", "finalizers", "managedFields", "resourceVersion", "generation");
-
   private final Escalation escalation;
 
   public RoleEscalation(Escalation escalation) {
@@ -38,12 +35,12 @@ public final class RoleEscalation implements Checker {
   private void check(Review review, RbacKind kind, ObjectNode object) {
     switch (kind) {
       case ROLE, CLUSTER_ROLE -> {
-        escalation.requireRole(review.user(), kind, object);
-        if (review.old().filter(Aggregation::isAggregated).isPresent()) {
-          escalation.requireAggregated(review.user(), object);
+        escalation.requireRole(review.user(), kind, ClusterRole.of(object));
+        if (review.old(ClusterRole.TYPE).filter(ClusterRole::hasAggregationRule).isPresent()) {
+          escalation.requireAggregated(review.user(), ClusterRole.of(object));
         }
       }
-      case ROLE_BINDING, CLUSTER_ROLE_BINDING -> escalation.requireBinding(review.user(), kind, object);
+      case ROLE_BINDING, CLUSTER_ROLE_BINDING -> escalation.requireBinding(review.user(), kind, RoleBinding.of(object));
     }
   }
 
@@ -57,9 +54,11 @@ public final class RoleEscalation implements Checker {
     return old.isPresent() && essence(old.get()).equals(essence(object));
   }
 
-  private static ObjectNode essence(ObjectNode object) {
-    var copy = object.deepCopy();
-    copy.withObject("/metadata").remove(HOUSEKEEPING);
+  /** Without the fields that the garbage collector and the server itself change. */
+  private static ApiObject essence(ObjectNode object) {
+    var copy = ApiObject.of(object).copy();
+    copy.editMetadata().removeOwnerReferences().removeFinalizers().removeManagedFields().removeResourceVersion()
+        .removeGeneration();
     return copy;
   }
 }

@@ -1,14 +1,15 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
-import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pod.PodReferences;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.LocalObjectReference;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import dev.keelson.orchestrator.value.Names;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,24 +37,24 @@ final class ServiceAccounts implements Mutator, Checker {
 
   @Override
   public void mutate(Review review) {
-    if (review.subject().is("", "pods") && review.operation() == Operation.CREATE) {
-      review.object().ifPresent(pod -> admit(review, pod));
+    if (review.creates(Pod.TYPE)) {
+      review.object(Pod.TYPE).ifPresent(pod -> admit(review, pod));
     }
   }
 
   /** Runs after all plugins that change pods, because they may add secrets. A mirror pod has no service account. */
   @Override
   public void check(Review review) {
-    boolean begins = review.subject().is("", "pods") && review.operation() == Operation.CREATE;
-    if (!begins && !review.subject().is("", "pods", "ephemeralcontainers")) {
+    boolean begins = review.creates(Pod.TYPE);
+    if (!begins && !review.subject().is(Pod.TYPE, "ephemeralcontainers")) {
       return;
     }
-    var spec = review.object().map(pod -> pod.path("spec")).orElseThrow();
-    if (begins && review.object().orElseThrow().at("/metadata/annotations").has(MIRROR)) {
+    var spec = review.object(Pod.TYPE).orElseThrow().spec();
+    if (begins && review.object(Pod.TYPE).orElseThrow().metadata().annotations().containsKey(MIRROR)) {
       checkMirror(review, spec);
       return;
     }
-    var name = spec.path("serviceAccountName").asText("");
+    var name = spec.serviceAccountName();
     if (name.isEmpty()) {
       if (begins) {
         throw review.forbidden("no service account specified: a mutating webhook or policy has removed it");
@@ -68,47 +69,46 @@ final class ServiceAccounts implements Mutator, Checker {
     }
   }
 
-  private void admit(Review review, ObjectNode pod) {
-    var spec = pod.withObjectProperty("spec");
-    if (pod.path("metadata").path("annotations").has(MIRROR)) {
+  private void admit(Review review, Pod pod) {
+    var spec = pod.editSpec();
+    if (pod.metadata().annotations().containsKey(MIRROR)) {
       // The node made it from a file, and would see any change as a mistake.
       checkMirror(review, spec);
       return;
     }
-    var name = spec.path("serviceAccountName").asText("");
+    var name = spec.serviceAccountName();
     var account = account(review, name.isEmpty() ? DEFAULT : name);
-    var chosen = account.path("metadata").path("name").asText(DEFAULT);
-    spec.put("serviceAccountName", chosen).put("serviceAccount", chosen);
+    spec.setServiceAccountName(account.name()).setServiceAccount(account.name());
     if (mounts(account, spec)) {
       volume.mount(spec);
     }
-    if (spec.path("imagePullSecrets").isEmpty() && !account.path("imagePullSecrets").isEmpty()) {
-      spec.set("imagePullSecrets", account.path("imagePullSecrets").deepCopy());
+    if (spec.imagePullSecrets().isEmpty() && !account.imagePullSecrets().isEmpty()) {
+      spec.setImagePullSecrets(account.imagePullSecrets().stream().map(LocalObjectReference::copy).toList());
     }
   }
 
-  private static void checkMirror(Review review, JsonNode spec) {
-    if (!spec.path("serviceAccountName").asText("").isEmpty()) {
+  private static void checkMirror(Review review, PodSpec spec) {
+    if (!spec.serviceAccountName().isEmpty()) {
       throw review.forbidden("a mirror pod may not reference service accounts");
     }
     if (PodReferences.first(spec).equals(Optional.of("secrets"))) {
       throw review.forbidden("a mirror pod may not reference secrets");
     }
-    for (var volume : spec.path("volumes")) {
-      for (var source : volume.path("projected").path("sources")) {
-        if (source.has("serviceAccountToken")) {
+    for (var volume : spec.volumes()) {
+      for (var source : volume.projected().sources()) {
+        if (source.hasServiceAccountToken()) {
           throw review.forbidden("a mirror pod may not use ServiceAccountToken volume projections");
         }
       }
     }
   }
 
-  private ObjectNode account(Review review, String name) {
+  private ServiceAccount account(Review review, String name) {
     var namespace = review.subject().namespace();
-    var account = lookup.sureView("", "serviceaccounts", namespace, name);
+    var account = lookup.sureView(ServiceAccount.TYPE, namespace, name);
     int pauses = name.equals(DEFAULT) ? PAUSES : 0;
     for (int i = 0; i < pauses && account.isEmpty() && pause(FIRST_PAUSE.multipliedBy(1L << i)); i++) {
-      account = lookup.read("", "serviceaccounts", namespace, name);
+      account = lookup.read(ServiceAccount.TYPE, namespace, name);
     }
     return account.orElseThrow(() -> missing(review, namespace, name));
   }
@@ -130,8 +130,7 @@ final class ServiceAccounts implements Mutator, Checker {
   }
 
   /** The pod has the last word. */
-  private static boolean mounts(JsonNode account, JsonNode spec) {
-    var field = "automountServiceAccountToken";
-    return spec.hasNonNull(field) ? spec.path(field).asBoolean() : account.path(field).asBoolean(true);
+  private static boolean mounts(ServiceAccount account, PodSpec spec) {
+    return spec.automountServiceAccountToken().or(account::automountServiceAccountToken).orElse(true);
   }
 }

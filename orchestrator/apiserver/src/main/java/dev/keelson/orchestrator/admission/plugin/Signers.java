@@ -1,19 +1,13 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.user.User;
 
 /** Checks permissions for a signer of certificates: for its name, or for its whole domain. */
 final class Signers {
-  static final String GROUP = "certificates.k8s.io";
-  static final String REQUESTS = "certificatesigningrequests";
+  private static final String GROUP = "certificates.k8s.io";
 
   private Signers() {}
-
-  static String of(JsonNode request) {
-    return request.path("spec").path("signerName").asText("");
-  }
 
   static boolean allows(Permission permission, User user, String verb, String signer) {
     return permission.allows(user, verb, GROUP, "signers", "", signer)

@@ -1,9 +1,16 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.Containers;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
+import dev.keelson.orchestrator.types.core.v1.KeyToPath;
+import dev.keelson.orchestrator.types.core.v1.ObjectFieldSelector;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.ProjectedVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeMount;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -25,13 +32,11 @@ final class TokenVolume {
   }
 
   /** Adds the volume, unless all containers have something else in its place. */
-  void mount(ObjectNode spec) {
+  void mount(PodSpec spec) {
     var name = existing(spec);
     var used = name.isEmpty() ? PREFIX + suffix() : name;
     boolean mounted = false;
-    var containers = new ArrayList<>(Containers.initial(spec));
-    containers.addAll(Containers.regular(spec));
-    for (var container : containers) {
+    for (var container : Containers.withResources(spec)) {
       mounted |= mount(container, used);
     }
     if (mounted && name.isEmpty()) {
@@ -39,9 +44,9 @@ final class TokenVolume {
     }
   }
 
-  private static String existing(JsonNode spec) {
-    for (var volume : spec.path("volumes")) {
-      var name = volume.path("name").asText("");
+  private static String existing(PodSpec spec) {
+    for (var volume : spec.volumes()) {
+      var name = volume.name();
       if (name.startsWith(PREFIX)) {
         return name;
       }
@@ -49,27 +54,27 @@ final class TokenVolume {
     return "";
   }
 
-  private static boolean mount(ObjectNode container, String volume) {
-    for (var mount : container.path("volumeMounts")) {
-      if (mount.path("mountPath").asText("").equals(PATH)) {
+  private static boolean mount(Container container, String volume) {
+    for (var mount : container.volumeMounts()) {
+      if (mount.mountPath().equals(PATH)) {
         return false;
       }
     }
-    container.withArrayProperty("volumeMounts").addObject()
-        .put("name", volume).put("readOnly", true).put("mountPath", PATH);
+    container.editVolumeMounts().add(VolumeMount.empty().setName(volume).setReadOnly(true).setMountPath(PATH));
     return true;
   }
 
-  private static void add(ObjectNode spec, String name) {
-    var volume = spec.withArrayProperty("volumes").addObject().put("name", name).putObject("projected");
-    var sources = volume.putArray("sources");
-    sources.addObject().putObject("serviceAccountToken").put("expirationSeconds", TOKEN_SECONDS).put("path", "token");
-    var authority = sources.addObject().putObject("configMap").put("name", "kube-root-ca.crt");
-    authority.putArray("items").addObject().put("key", "ca.crt").put("path", "ca.crt");
-    var namespace = sources.addObject().putObject("downwardAPI").putArray("items").addObject();
-    namespace.put("path", "namespace");
-    namespace.putObject("fieldRef").put("apiVersion", "v1").put("fieldPath", "metadata.namespace");
-    volume.put("defaultMode", MODE);
+  private static void add(PodSpec spec, String name) {
+    var token = VolumeProjection.empty();
+    token.editServiceAccountToken().setExpirationSeconds(TOKEN_SECONDS).setPath("token");
+    var authority = VolumeProjection.empty();
+    authority.editConfigMap().setName("kube-root-ca.crt").editItems()
+        .add(KeyToPath.empty().setKey("ca.crt").setPath("ca.crt"));
+    var namespace = VolumeProjection.empty();
+    namespace.editDownwardAPI().editItems().add(DownwardAPIVolumeFile.empty().setPath("namespace")
+        .setFieldRef(ObjectFieldSelector.empty().setApiVersion("v1").setFieldPath("metadata.namespace")));
+    spec.editVolumes().add(Volume.empty().setName(name).setProjected(
+        ProjectedVolumeSource.empty().setSources(List.of(token, authority, namespace)).setDefaultMode(MODE)));
   }
 
   private String suffix() {

@@ -1,43 +1,45 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.Toleration;
+import dev.keelson.orchestrator.types.core.v1.TolerationOperator;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Adds tolerations to a pod and drops those that another includes, whose shorter time could still evict the pod. */
 final class TolerationMerge {
   private TolerationMerge() {}
 
-  static void into(ObjectNode spec, JsonNode added) {
-    var kept = new ArrayList<JsonNode>();
-    for (var next : Stream.concat(spec.path("tolerations").valueStream(), added.valueStream()).toList()) {
+  static void into(PodSpec spec, List<Toleration> added) {
+    var kept = new ArrayList<Toleration>();
+    for (var next : Stream.concat(spec.tolerations().stream(), added.stream()).toList()) {
       if (kept.stream().noneMatch(each -> each.equals(next) || includes(each, next))) {
         kept.removeIf(each -> includes(next, each));
-        kept.add(next.deepCopy());
+        kept.add(next.copy());
       }
     }
     if (!kept.isEmpty()) {
-      spec.putArray("tolerations").addAll(kept);
+      spec.setTolerations(kept);
     }
   }
 
-  private static boolean includes(JsonNode wide, JsonNode narrow) {
-    boolean taints = switch (wide.path("operator").asText("")) {
-      case "Exists" -> isAnyOrSame(wide, narrow, "key");
+  private static boolean includes(Toleration wide, Toleration narrow) {
+    boolean taints = switch (wide.operator()) {
+      case EXISTS -> isAnyOrSame(wide.key(), narrow.key());
       // As in Kubernetes, a toleration that omits its operator is kept here.
-      case "Equal", "" -> narrow.path("operator").asText("").equals("Equal")
-          && wide.path("key").equals(narrow.path("key")) && wide.path("value").equals(narrow.path("value"));
+      case EQUAL, UNSET -> narrow.operator() == TolerationOperator.EQUAL
+          && wide.key().equals(narrow.key()) && wide.value().equals(narrow.value());
       default -> false;
     };
-    return taints && isAnyOrSame(wide, narrow, "effect") && seconds(wide) >= seconds(narrow);
+    return taints && isAnyOrSame(wide.effectText(), narrow.effectText()) && seconds(wide) >= seconds(narrow);
   }
 
-  private static boolean isAnyOrSame(JsonNode wide, JsonNode narrow, String field) {
-    return wide.path(field).asText("").isEmpty() || wide.path(field).equals(narrow.path(field));
+  private static boolean isAnyOrSame(String wide, String narrow) {
+    return wide.isEmpty() || wide.equals(narrow);
   }
 
-  private static long seconds(JsonNode toleration) {
-    return toleration.path("tolerationSeconds").asLong(Long.MAX_VALUE);
+  private static long seconds(Toleration toleration) {
+    return toleration.tolerationSeconds().orElse(Long.MAX_VALUE);
   }
 }

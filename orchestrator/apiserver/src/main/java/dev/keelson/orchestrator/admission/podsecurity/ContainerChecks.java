@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.ProcMountType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,7 +16,7 @@ final class ContainerChecks {
   private ContainerChecks() {}
 
   static Optional<Finding> privileged(PodView pod) {
-    var bad = pod.named(each -> PodView.security(each).path("privileged").asBoolean(false));
+    var bad = pod.named(each -> each.privileged().orElse(false));
     return bad.isEmpty()
         ? Finding.NOTHING
         : Finding.of("privileged", Wording.containers(bad) + " must not set securityContext.privileged=true");
@@ -28,10 +26,10 @@ final class ContainerChecks {
     var types = new TreeSet<String>();
     var bad = new ArrayList<String>();
     for (var container : pod.containers()) {
-      var type = PodView.security(container).path("procMount").asText("Default");
-      if (!type.equals("Default")) {
-        types.add(type);
-        bad.add(Containers.name(container));
+      var security = container.securityContext();
+      if (security.hasProcMount() && security.procMount() != ProcMountType.DEFAULT) {
+        types.add(security.procMountText());
+        bad.add(container.name());
       }
     }
     return bad.isEmpty() ? Finding.NOTHING : Finding.of("procMount",
@@ -39,7 +37,7 @@ final class ContainerChecks {
   }
 
   static Optional<Finding> escalation(PodView pod) {
-    var bad = pod.named(each -> PodView.security(each).path("allowPrivilegeEscalation").asBoolean(true));
+    var bad = pod.named(each -> each.allowPrivilegeEscalation().orElse(true));
     return bad.isEmpty() ? Finding.NOTHING : Finding.of("allowPrivilegeEscalation != false",
         Wording.containers(bad) + " must set securityContext.allowPrivilegeEscalation=false");
   }
@@ -51,7 +49,7 @@ final class ContainerChecks {
 
   static Optional<Finding> capabilities(PodView pod) {
     var details = new ArrayList<String>();
-    var keeping = pod.named(each -> !dropsAll(each));
+    var keeping = pod.named(each -> !each.capabilities().drop().contains("ALL"));
     if (!keeping.isEmpty()) {
       details.add(Wording.containers(keeping) + " must set securityContext.capabilities.drop=[\"ALL\"]");
     }
@@ -64,27 +62,15 @@ final class ContainerChecks {
         : Finding.of("unrestricted capabilities", String.join("; ", details));
   }
 
-  private static boolean dropsAll(JsonNode container) {
-    for (var name : PodView.security(container).path("capabilities").path("drop")) {
-      if (name.asText("").equals("ALL")) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** The containers that add forbidden capabilities, for the message; empty if there are none. */
   private static String adding(PodView pod, Predicate<String> forbidden) {
     var bad = new ArrayList<String>();
     var names = new TreeSet<String>();
     for (var container : pod.containers()) {
-      Collection<String> own = new TreeSet<>();
-      for (var name : PodView.security(container).path("capabilities").path("add")) {
-        own.add(name.asText(""));
-      }
+      var own = new TreeSet<>(container.securityContext().capabilities().add());
       own.removeIf(forbidden.negate());
       if (!own.isEmpty()) {
-        bad.add(Containers.name(container));
+        bad.add(container.name());
         names.addAll(own);
       }
     }

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,19 +12,23 @@ final class HostChecks {
 
   static Optional<Finding> namespaces(PodView pod) {
     var shared = new ArrayList<String>();
-    for (var field : List.of("hostNetwork", "hostPID", "hostIPC")) {
-      if (pod.spec().path(field).asBoolean(false)) {
-        shared.add(field + "=true");
-      }
+    if (pod.spec().hostNetwork()) {
+      shared.add("hostNetwork=true");
+    }
+    if (pod.spec().hostPID()) {
+      shared.add("hostPID=true");
+    }
+    if (pod.spec().hostIPC()) {
+      shared.add("hostIPC=true");
     }
     return shared.isEmpty() ? Finding.NOTHING : Finding.of("host namespaces", String.join(", ", shared));
   }
 
   static Optional<Finding> paths(PodView pod) {
     var volumes = new ArrayList<String>();
-    for (var volume : pod.spec().path("volumes")) {
-      if (volume.has("hostPath")) {
-        volumes.add(volume.path("name").asText(""));
+    for (var volume : pod.spec().volumes()) {
+      if (volume.hasHostPath()) {
+        volumes.add(volume.name());
       }
     }
     return volumes.isEmpty()
@@ -38,13 +41,13 @@ final class HostChecks {
     var ports = new TreeSet<String>();
     for (var container : pod.containers()) {
       var own = new TreeSet<String>();
-      for (var port : container.path("ports")) {
-        if (port.path("hostPort").asInt(0) != 0) {
-          own.add(port.path("hostPort").asText());
+      for (var port : container.ports()) {
+        if (port.hostPort() != 0) {
+          own.add(Integer.toString(port.hostPort()));
         }
       }
       if (!own.isEmpty()) {
-        users.add(Containers.name(container));
+        users.add(container.name());
         ports.addAll(own);
       }
     }
@@ -56,14 +59,9 @@ final class HostChecks {
     var users = new TreeSet<String>();
     var hosts = new TreeSet<String>();
     for (var container : pod.containers()) {
-      var handlers = List.of(container.path("livenessProbe"), container.path("readinessProbe"),
-          container.path("startupProbe"), container.path("lifecycle").path("postStart"),
-          container.path("lifecycle").path("preStop"));
-      for (var handler : handlers) {
-        for (var host : hosts(handler)) {
-          users.add(Containers.name(container));
-          hosts.add(host);
-        }
+      for (var host : hosts(container)) {
+        users.add(container.name());
+        hosts.add(host);
       }
     }
     return users.isEmpty() ? Finding.NOTHING : Finding.of("probe or lifecycle host", Wording.containers(users) + " "
@@ -72,24 +70,21 @@ final class HostChecks {
   }
 
   static Optional<Finding> windowsProcesses(PodView pod) {
-    var setters = Wording.setters(isHostProcess(pod.spec()), pod.named(HostChecks::isHostProcess));
+    var setters = pod.setters(each -> each.windowsOptions().hostProcess().orElse(false));
     return setters.isEmpty()
         ? Finding.NOTHING
         : Finding.of("hostProcess", setters + " must not set securityContext.windowsOptions.hostProcess=true");
   }
 
-  private static boolean isHostProcess(JsonNode owner) {
-    return PodView.security(owner).path("windowsOptions").path("hostProcess").asBoolean(false);
-  }
-
-  private static List<String> hosts(JsonNode handler) {
+  private static List<String> hosts(Container container) {
     var hosts = new ArrayList<String>();
-    for (var kind : List.of("httpGet", "tcpSocket")) {
-      var host = handler.path(kind).path("host").asText("");
-      if (!host.isEmpty()) {
-        hosts.add(host);
-      }
+    for (var probe : List.of(container.livenessProbe(), container.readinessProbe(), container.startupProbe())) {
+      hosts.addAll(List.of(probe.httpGet().host(), probe.tcpSocket().host()));
     }
+    for (var hook : List.of(container.lifecycle().postStart(), container.lifecycle().preStop())) {
+      hosts.addAll(List.of(hook.httpGet().host(), hook.tcpSocket().host()));
+    }
+    hosts.removeIf(String::isEmpty);
     return hosts;
   }
 }

@@ -1,10 +1,11 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -23,12 +24,12 @@ final class NamespaceLabels {
   }
 
   void check(Review review) {
-    review.object().ifPresent(namespace -> check(review, namespace));
+    review.object(Namespace.TYPE).ifPresent(namespace -> check(review, namespace));
   }
 
-  private void check(Review review, ObjectNode namespace) {
+  private void check(Review review, Namespace namespace) {
     var policy = Policy.of(namespace);
-    var former = review.old().map(Policy::of);
+    var former = review.old(Namespace.TYPE).map(Policy::of);
     // Existing errors do not prevent other changes.
     if (!policy.errors().isEmpty() && former.filter(old -> old.errors().equals(policy.errors())).isEmpty()) {
       throw Refusals.invalid("", "Namespace", review.subject().name(), policy.errors());
@@ -47,7 +48,7 @@ final class NamespaceLabels {
 
   private void warn(Review review, Standard standard) {
     var name = review.subject().name();
-    var pods = lookup.list("", "pods", name);
+    var pods = lookup.list(Pod.TYPE, name);
     if (pods.size() > PODS_MAX) {
       review.warnings().accept("new PodSecurity enforce level only checked against the first " + PODS_MAX + " of "
           + pods.size() + " existing pods");
@@ -56,8 +57,7 @@ final class NamespaceLabels {
     for (var pod : pods.subList(0, Math.min(pods.size(), PODS_MAX))) {
       var findings = rules.find(standard, PodView.of(pod));
       if (!findings.isEmpty()) {
-        byReason.computeIfAbsent(Finding.reasons(findings), _ -> new ArrayList<>())
-            .add(pod.path("metadata").path("name").asText(""));
+        byReason.computeIfAbsent(Finding.reasons(findings), _ -> new ArrayList<>()).add(pod.name());
       }
     }
     if (!byReason.isEmpty()) {

@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
@@ -11,6 +9,9 @@ import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +44,8 @@ public final class PodSecurity implements Checker {
     var subject = review.subject();
     var qualified = subject.resource().qualified();
     if (qualified.equals("pods") && !OTHER_CONCERNS.contains(subject.subresource())) {
-      review.object().filter(pod -> isConcern(review, pod)).ifPresent(pod -> checkPod(review, pod));
-    } else if (subject.is("", "namespaces")) {
+      review.object(Pod.TYPE).filter(pod -> isConcern(review, pod)).ifPresent(pod -> checkPod(review, pod));
+    } else if (subject.is(Namespace.TYPE)) {
       labels.check(review);
     } else if (subject.subresource().isEmpty()) {
       review.object().flatMap(object -> Templates.of(qualified, object))
@@ -56,7 +57,7 @@ public final class PodSecurity implements Checker {
     }
   }
 
-  private void checkPod(Review review, ObjectNode pod) {
+  private void checkPod(Review review, Pod pod) {
     var policy = policy(review);
     if (AuditContext.current().records(AuditLevel.METADATA)) {
       AuditContext.current().annotate(Policy.PREFIX + "enforce-policy", policy.enforce().toString());
@@ -92,19 +93,19 @@ public final class PodSecurity implements Checker {
 
   private Policy policy(Review review) {
     var namespace = review.subject().namespace();
-    return Policy.of(lookup.sureView("", "namespaces", "", namespace).orElseThrow(() ->
+    return Policy.of(lookup.sureView(Namespace.TYPE, "", namespace).orElseThrow(() ->
         Refusals.internal("failed to lookup namespace \"" + namespace + "\"")));
   }
 
   /** An update of a pod that exists matters when it brings another image or container. */
-  private static boolean isConcern(Review review, ObjectNode pod) {
+  private static boolean isConcern(Review review, Pod pod) {
     return review.operation() != Operation.UPDATE
-        || review.old().filter(old -> images(pod.path("spec")).equals(images(old.path("spec")))).isEmpty();
+        || review.old(Pod.TYPE).filter(old -> images(pod.spec()).equals(images(old.spec()))).isEmpty();
   }
 
-  private static Map<String, String> images(JsonNode spec) {
+  private static Map<String, String> images(PodSpec spec) {
     var images = new HashMap<String, String>();
-    Containers.all(spec).forEach(each -> images.put(Containers.name(each), each.path("image").asText("")));
+    Containers.all(spec).forEach(each -> images.put(each.name(), each.image()));
     return images;
   }
 }

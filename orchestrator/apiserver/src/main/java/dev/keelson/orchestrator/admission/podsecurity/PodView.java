@@ -1,41 +1,51 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.SecurityContext;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Read access to a pod or a pod template. */
-record PodView(JsonNode metadata, JsonNode spec) {
-  static PodView of(JsonNode podOrTemplate) {
-    return new PodView(podOrTemplate.path("metadata"), podOrTemplate.path("spec"));
+record PodView(ObjectMeta metadata, PodSpec spec) {
+  static PodView of(Pod pod) {
+    return new PodView(pod.metadata(), pod.spec());
   }
 
-  List<ObjectNode> containers() {
+  List<Container> containers() {
     return Containers.all(spec);
   }
 
-  /** The names of those containers. */
-  List<String> named(Predicate<JsonNode> bad) {
-    return containers().stream().filter(bad).map(Containers::name).toList();
+  /** The names of the containers whose own security context is bad. */
+  List<String> named(Predicate<SecurityContext> bad) {
+    return containers().stream().filter(each -> bad.test(each.securityContext())).map(Container::name).toList();
   }
 
-  /** What the pod sets for all its containers. */
-  JsonNode security() {
-    return security(spec);
+  /** Names the pod and the containers whose security context is bad; empty if there are none. */
+  String setters(Predicate<SecurityContext> bad) {
+    return Wording.setters(bad.test(security()), named(bad));
   }
 
-  static JsonNode security(JsonNode owner) {
-    return owner.path("securityContext");
+  /** What the pod sets for all its containers: the fields that its security context has in common with theirs. */
+  SecurityContext security() {
+    return SecurityContext.of(spec.securityContext().json());
+  }
+
+  /** Of the pod and of each container. */
+  Stream<SecurityContext> securityContexts() {
+    return Stream.concat(Stream.of(security()), containers().stream().map(Container::securityContext));
   }
 
   boolean isForWindows() {
-    return spec.path("os").path("name").asText("").equals("windows");
+    return spec.os().name().equals("windows");
   }
 
   /** Whether its users are not those of the node, so that being root in it means little. */
   boolean hasOwnUsers() {
-    return spec.hasNonNull("hostUsers") && !spec.path("hostUsers").asBoolean(true);
+    return !spec.hostUsers().orElse(true);
   }
 }

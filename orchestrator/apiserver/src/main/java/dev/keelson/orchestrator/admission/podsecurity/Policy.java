@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.view.MapView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,17 +14,17 @@ import java.util.List;
 record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> errors) {
   static final String PREFIX = "pod-security.kubernetes.io/";
 
-  static Policy of(JsonNode namespace) {
-    var labels = namespace.path("metadata").path("labels");
+  static Policy of(Namespace namespace) {
+    var labels = namespace.metadata().labels();
     var errors = new ArrayList<FieldError>();
     // As in Kubernetes, an invalid level counts as the strictest one for enforcement, and as privileged for warnings
     // and audit.
     var enforce = read(labels, "enforce", Level.RESTRICTED, errors);
     var audit = read(labels, "audit", Level.PRIVILEGED, errors);
     var warn = read(labels, "warn", Level.PRIVILEGED, errors);
-    boolean enforces = Level.of(labels.path(PREFIX + "enforce").asText("")).isPresent();
-    if (enforces && !labels.has(PREFIX + "warn") && enforce.level().compareTo(warn.level()) > 0) {
-      warn = labels.has(PREFIX + "warn-version") ? warn.at(enforce.level()) : enforce;
+    boolean enforces = Level.of(labels.getOrZero(PREFIX + "enforce")).isPresent();
+    if (enforces && !labels.containsKey(PREFIX + "warn") && enforce.level().compareTo(warn.level()) > 0) {
+      warn = labels.containsKey(PREFIX + "warn-version") ? warn.at(enforce.level()) : enforce;
     }
     return new Policy(enforce, audit, warn, List.copyOf(errors));
   }
@@ -32,10 +33,10 @@ record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> 
     return errors.isEmpty() && enforce.level() == Level.PRIVILEGED && warn.level() == Level.PRIVILEGED;
   }
 
-  private static Standard read(JsonNode labels, String mode, Level otherwise, List<FieldError> errors) {
+  private static Standard read(MapView<String> labels, String mode, Level otherwise, List<FieldError> errors) {
     var standard = Standard.NONE;
-    if (labels.has(PREFIX + mode)) {
-      var text = labels.path(PREFIX + mode).asText("");
+    if (labels.containsKey(PREFIX + mode)) {
+      var text = labels.getOrZero(PREFIX + mode);
       var level = Level.of(text);
       if (level.isEmpty()) {
         errors.add(error(mode, text, Level.EXPECTED));
@@ -43,8 +44,8 @@ record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> 
       standard = standard.at(level.orElse(otherwise));
     }
     var versionLabel = mode + "-version";
-    if (labels.has(PREFIX + versionLabel)) {
-      var text = labels.path(PREFIX + versionLabel).asText("");
+    if (labels.containsKey(PREFIX + versionLabel)) {
+      var text = labels.getOrZero(PREFIX + versionLabel);
       var minor = Standard.version(text);
       if (minor.isEmpty()) {
         errors.add(error(versionLabel, text, Standard.EXPECTED));

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.AppArmorProfile;
+import dev.keelson.orchestrator.types.core.v1.SELinuxOptions;
+import dev.keelson.orchestrator.types.core.v1.SeccompProfile;
+import dev.keelson.orchestrator.types.core.v1.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +25,12 @@ final class ProfileChecks {
   private ProfileChecks() {}
 
   static Optional<Finding> appArmor(PodView pod) {
-    var types = types(pod, "appArmorProfile");
-    var setters = setters(pod, "appArmorProfile");
+    var types = pod.securityContexts().map(SecurityContext::appArmorProfile).filter(ProfileChecks::isUnconfined)
+        .map(AppArmorProfile::typeText).distinct().sorted().toList();
+    var setters = pod.setters(each -> isUnconfined(each.appArmorProfile()));
     var annotations = new TreeSet<String>();
-    for (var annotation : pod.metadata().path("annotations").properties()) {
-      var profile = annotation.getValue().asText("");
+    for (var annotation : pod.metadata().annotations().entrySet()) {
+      var profile = annotation.getValue();
       boolean confined = profile.isEmpty() || profile.equals("runtime/default") || profile.startsWith("localhost/");
       if (annotation.getKey().startsWith(APP_ARMOR_PREFIX) && !confined) {
         annotations.add(annotation.getKey() + "=\"" + profile + "\"");
@@ -47,23 +50,22 @@ final class ProfileChecks {
   }
 
   static Optional<Finding> seLinux(PodView pod, int minor) {
-    var setters = Wording.setters(
-        isUnusual(pod.spec(), minor), pod.named(container -> isUnusual(container, minor)));
+    var setters = pod.setters(each -> isUnusual(each.seLinuxOptions(), minor));
     if (setters.isEmpty()) {
       return Finding.NOTHING;
     }
-    var owners = new ArrayList<JsonNode>(List.of(pod.spec()));
-    owners.addAll(pod.containers());
+    var options = pod.securityContexts().map(SecurityContext::seLinuxOptions).toList();
     var types = new TreeSet<String>();
-    owners.stream().map(ProfileChecks::seLinuxType).filter(type -> !isContainerType(type, minor)).forEach(types::add);
+    options.stream().map(SELinuxOptions::type).filter(type -> !isContainerType(type, minor)).forEach(types::add);
     var faults = new ArrayList<String>();
     if (!types.isEmpty()) {
       faults.add(Wording.count("type", types) + " " + Wording.quoted(types));
     }
-    for (var field : List.of("user", "role")) {
-      if (owners.stream().anyMatch(owner -> isSet(owner, field))) {
-        faults.add(field + " may not be set");
-      }
+    if (options.stream().anyMatch(each -> !each.user().isEmpty())) {
+      faults.add("user may not be set");
+    }
+    if (options.stream().anyMatch(each -> !each.role().isEmpty())) {
+      faults.add("role may not be set");
     }
     return Finding.of("seLinuxOptions",
         setters + " set forbidden securityContext.seLinuxOptions: " + String.join("; ", faults));
@@ -73,9 +75,9 @@ final class ProfileChecks {
   static Optional<Finding> seccompAnnotations(PodView pod) {
     var forbidden = new TreeSet<String>();
     var keys = new ArrayList<>(List.of(SECCOMP_POD));
-    pod.containers().forEach(container -> keys.add(SECCOMP_PREFIX + Containers.name(container)));
+    pod.containers().forEach(container -> keys.add(SECCOMP_PREFIX + container.name()));
     for (var key : keys) {
-      var profile = pod.metadata().path("annotations").path(key).asText("runtime/default");
+      var profile = pod.metadata().annotations().find(key).orElse("runtime/default");
       boolean confined = profile.equals("runtime/default") || profile.equals("docker/default")
           || profile.startsWith("localhost/");
       if (!confined) {
@@ -87,54 +89,40 @@ final class ProfileChecks {
   }
 
   static Optional<Finding> seccomp(PodView pod) {
-    var setters = setters(pod, "seccompProfile");
-    return setters.isEmpty() ? Finding.NOTHING : Finding.of("seccompProfile", setters
-        + " must not set securityContext.seccompProfile.type to " + Wording.quoted(types(pod, "seccompProfile")));
+    var setters = pod.setters(each -> isUnconfined(each.seccompProfile()));
+    if (setters.isEmpty()) {
+      return Finding.NOTHING;
+    }
+    var types = pod.securityContexts().map(SecurityContext::seccompProfile).filter(ProfileChecks::isUnconfined)
+        .map(SeccompProfile::typeText).distinct().sorted().toList();
+    return Finding.of("seccompProfile",
+        setters + " must not set securityContext.seccompProfile.type to " + Wording.quoted(types));
   }
 
   static Optional<Finding> seccompRequired(PodView pod) {
     var bad = seccomp(pod);
-    if (bad.isPresent() || pod.security().has("seccompProfile")) {
+    if (bad.isPresent() || pod.security().hasSeccompProfile()) {
       return bad;
     }
-    var unconfined = pod.named(container -> !PodView.security(container).has("seccompProfile"));
+    var unconfined = pod.named(each -> !each.hasSeccompProfile());
     return unconfined.isEmpty() ? Finding.NOTHING : Finding.of("seccompProfile", "pod or "
         + Wording.containers(unconfined) + " must set securityContext.seccompProfile.type to \"RuntimeDefault\" or"
         + " \"Localhost\"");
   }
 
-  private static String setters(PodView pod, String profile) {
-    return Wording.setters(isUnconfined(pod.spec(), profile),
-        pod.named(container -> isUnconfined(container, profile)));
+  private static boolean isUnconfined(AppArmorProfile profile) {
+    return profile.isPresent() && !CONFINED.contains(profile.typeText());
   }
 
-  private static Set<String> types(PodView pod, String profile) {
-    var owners = new ArrayList<JsonNode>(List.of(pod.spec()));
-    owners.addAll(pod.containers());
-    var types = new TreeSet<String>();
-    owners.stream().filter(owner -> isUnconfined(owner, profile))
-        .forEach(owner -> types.add(PodView.security(owner).path(profile).path("type").asText("")));
-    return types;
+  private static boolean isUnconfined(SeccompProfile profile) {
+    return profile.isPresent() && !CONFINED.contains(profile.typeText());
   }
 
-  private static boolean isUnconfined(JsonNode owner, String profile) {
-    var set = PodView.security(owner).path(profile);
-    return set.isObject() && !CONFINED.contains(set.path("type").asText(""));
-  }
-
-  private static boolean isUnusual(JsonNode owner, int minor) {
-    return !isContainerType(seLinuxType(owner), minor) || isSet(owner, "user") || isSet(owner, "role");
+  private static boolean isUnusual(SELinuxOptions options, int minor) {
+    return !isContainerType(options.type(), minor) || !options.user().isEmpty() || !options.role().isEmpty();
   }
 
   private static boolean isContainerType(String type, int minor) {
     return CONTAINER_TYPES.contains(type) || (minor >= ENGINE_SINCE && type.equals(ENGINE_TYPE));
-  }
-
-  private static String seLinuxType(JsonNode owner) {
-    return PodView.security(owner).path("seLinuxOptions").path("type").asText("");
-  }
-
-  private static boolean isSet(JsonNode owner, String field) {
-    return !PodView.security(owner).path("seLinuxOptions").path(field).asText("").isEmpty();
   }
 }

@@ -27,8 +27,8 @@ final class Sysctls {
 
   static Optional<Finding> find(PodView pod, int minor) {
     var forbidden = new ArrayList<String>();
-    for (var sysctl : pod.security().path("sysctls")) {
-      var name = sysctl.path("name").asText("");
+    for (var sysctl : pod.spec().securityContext().sysctls()) {
+      var name = sysctl.name();
       if (ALLOWED_SINCE.getOrDefault(name, Integer.MAX_VALUE) > minor) {
         forbidden.add(name);
       }

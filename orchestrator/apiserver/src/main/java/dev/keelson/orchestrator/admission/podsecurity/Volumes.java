@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
@@ -8,8 +8,6 @@ import java.util.TreeSet;
 
 /** Checks that restricted pods use only volumes that the cluster provides. */
 final class Volumes {
-  private static final Set<String> FREE = Set.of("configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "image",
-      "persistentVolumeClaim", "projected", "secret");
   private static final Set<String> RESTRICTED = Set.of("hostPath", "gcePersistentDisk", "awsElasticBlockStore",
       "gitRepo", "nfs", "iscsi", "glusterfs", "rbd", "flexVolume", "cinder", "cephfs", "flocker", "fc", "azureFile",
       "vsphereVolume", "quobyte", "azureDisk", "photonPersistentDisk", "portworxVolume", "scaleIO", "storageos");
@@ -19,9 +17,9 @@ final class Volumes {
   static Optional<Finding> find(PodView pod) {
     var bad = new ArrayList<String>();
     var types = new TreeSet<String>();
-    for (var volume : pod.spec().path("volumes")) {
-      if (FREE.stream().noneMatch(volume::has)) {
-        bad.add(volume.path("name").asText(""));
+    for (var volume : pod.spec().volumes()) {
+      if (!isAllowed(volume)) {
+        bad.add(volume.name());
         types.add(type(volume));
       }
     }
@@ -30,7 +28,13 @@ final class Volumes {
         + Wording.quoted(types));
   }
 
-  private static String type(JsonNode volume) {
-    return RESTRICTED.stream().filter(volume::has).findFirst().orElse("unknown");
+  private static boolean isAllowed(Volume volume) {
+    return volume.hasConfigMap() || volume.hasCsi() || volume.hasDownwardAPI() || volume.hasEmptyDir()
+        || volume.hasEphemeral() || volume.hasImage() || volume.hasPersistentVolumeClaim() || volume.hasProjected()
+        || volume.hasSecret();
+  }
+
+  private static String type(Volume volume) {
+    return RESTRICTED.stream().filter(volume.json()::has).findFirst().orElse("unknown");
   }
 }

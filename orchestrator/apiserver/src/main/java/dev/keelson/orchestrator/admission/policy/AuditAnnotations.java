@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.admission.match.EvaluationContext;
 import dev.keelson.orchestrator.audit.AuditContext;
@@ -8,7 +7,8 @@ import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
 import dev.keelson.orchestrator.cel.Expression;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -22,11 +22,11 @@ import java.util.function.Function;
 record AuditAnnotations(String policy, Map<String, Expression> expressions) {
   private static final int VALUE_MAX = 10 << 10;
 
-  static AuditAnnotations of(JsonNode policy) {
+  static AuditAnnotations of(ValidatingAdmissionPolicy policy) {
     var expressions = new LinkedHashMap<String, Expression>();
-    policy.path("spec").path("auditAnnotations").forEach(each ->
-        expressions.put(each.path("key").asText(), EvaluationContext.compile(each.path("valueExpression").asText())));
-    return new AuditAnnotations(Metadata.name(policy), expressions);
+    policy.spec().auditAnnotations().forEach(each ->
+        expressions.put(each.key(), EvaluationContext.compile(each.valueExpression())));
+    return new AuditAnnotations(policy.name(), expressions);
   }
 
   void evaluate(Function<Budget, Map<String, Object>> scope) {
@@ -52,10 +52,10 @@ record AuditAnnotations(String policy, Map<String, Expression> expressions) {
   }
 
   /** A validation has failed, and its binding has the action Audit. */
-  void failure(JsonNode binding, int index, String message) {
+  void failure(ValidatingAdmissionPolicyBinding binding, int index, String message) {
     var failures = JsonNodeFactory.instance.arrayNode();
-    failures.addObject().put("message", message).put("policy", policy).put("binding", Metadata.name(binding))
-        .put("expressionIndex", index).set("validationActions", binding.path("spec").path("validationActions"));
+    failures.addObject().put("message", message).put("policy", policy).put("binding", binding.name())
+        .put("expressionIndex", index).set("validationActions", binding.spec().validationActions().json());
     AuditContext.current().annotate("validation.policy.admission.k8s.io/validation_failure", failures.toString());
   }
 }

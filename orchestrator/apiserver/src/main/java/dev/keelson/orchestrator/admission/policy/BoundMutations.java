@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicyBinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,24 +11,24 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** The cluster's mutating policies and their bindings. Watches update them; any thread may read them. */
 public final class BoundMutations {
   private final Map<String, MutatingPolicy> policies = new ConcurrentSkipListMap<>();
-  private final Map<String, ObjectNode> bindings = new ConcurrentSkipListMap<>();
+  private final Map<String, MutatingAdmissionPolicyBinding> bindings = new ConcurrentSkipListMap<>();
 
-  record Bound(MutatingPolicy policy, ObjectNode binding) {}
+  record Bound(MutatingPolicy policy, MutatingAdmissionPolicyBinding binding) {}
 
-  public void put(ObjectNode policy) {
-    policies.put(Metadata.name(policy), MutatingPolicy.of(policy));
+  public void put(MutatingAdmissionPolicy policy) {
+    policies.put(policy.name(), MutatingPolicy.of(policy));
   }
 
-  public void remove(ObjectNode policy) {
-    policies.remove(Metadata.name(policy));
+  public void remove(MutatingAdmissionPolicy policy) {
+    policies.remove(policy.name());
   }
 
-  public void bind(ObjectNode binding) {
-    bindings.put(Metadata.name(binding), binding);
+  public void bind(MutatingAdmissionPolicyBinding binding) {
+    bindings.put(binding.name(), binding);
   }
 
-  public void unbind(ObjectNode binding) {
-    bindings.remove(Metadata.name(binding));
+  public void unbind(MutatingAdmissionPolicyBinding binding) {
+    bindings.remove(binding.name());
   }
 
   boolean isEmpty() {
@@ -39,7 +39,7 @@ public final class BoundMutations {
   List<Bound> all() {
     var all = new ArrayList<Bound>();
     for (var binding : bindings.values()) {
-      var policy = policies.get(binding.path("spec").path("policyName").asText());
+      var policy = policies.get(binding.spec().policyName());
       if (policy != null) {
         all.add(new Bound(policy, binding));
       }

@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
 import dev.keelson.orchestrator.codec.Target;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.Shape;
@@ -87,12 +86,12 @@ public final class MutatingPolicies implements Mutator {
 
   private Optional<Resource> form(Bound bound, Review review) {
     return bound.policy().interest().of(review, lookup).filter(_ ->
-        MatchScope.ofResources(bound.binding().path("spec").path("matchResources")).of(review, lookup).isPresent());
+        MatchScope.ofResources(bound.binding().spec().matchResources()).of(review, lookup).isPresent());
   }
 
   private List<Invocation> invocations(Bound bound, Review review) {
     var parameters = new Parameters(lookup)
-        .of(bound.policy().paramKind(), bound.binding().path("spec").path("paramRef"), review.subject().namespace());
+        .of(bound.policy().paramKind(), bound.binding().spec().paramRef(), review.subject().namespace());
     parameters.error().ifPresent(why -> fail(bound, review, Reason.FORBIDDEN, why));
     return parameters.found().stream().map(each -> new Invocation(bound, each)).toList();
   }
@@ -136,7 +135,7 @@ public final class MutatingPolicies implements Mutator {
   }
 
   private ObjectNode apply(
-      Mutation mutation, Resource form, ObjectNode object, Map<String, Object> variables, Budget budget) {
+      CompiledMutation mutation, Resource form, ObjectNode object, Map<String, Object> variables, Budget budget) {
     var shape = objects.target(form, object).<Shape>map(Target::shape).orElse(AnyShape.ANY);
     var patched = mutation.apply(object, shape, variables, budget);
     if (!Stream.of("apiVersion", "kind").allMatch(field -> patched.path(field).equals(object.path(field)))) {
@@ -156,7 +155,7 @@ public final class MutatingPolicies implements Mutator {
   private static void fail(Bound bound, Review review, Reason reason, String why) {
     if (bound.policy().strict()) {
       var message = "policy '%s' with binding '%s' denied request: %s"
-          .formatted(bound.policy().name(), Metadata.name(bound.binding()), why);
+          .formatted(bound.policy().name(), bound.binding().name(), why);
       throw new Refusal(reason, Reason.FORBIDDEN.code(), message,
           review.forbidden(message).details().map(details -> details.with(List.of(new Cause("", message, "")))));
     }

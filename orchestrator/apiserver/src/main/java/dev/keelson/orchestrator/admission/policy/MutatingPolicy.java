@@ -1,12 +1,13 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.match.MatchConditions;
 import dev.keelson.orchestrator.admission.match.MatchScope;
 import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.Expression;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.admissionregistration.v1.FailurePolicyType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ReinvocationPolicyType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,22 +19,22 @@ import java.util.Map;
  */
 record MutatingPolicy(
     String name,
-    JsonNode paramKind,
+    ParamKind paramKind,
     MatchScope interest,
     MatchConditions conditions,
     Map<String, Expression> variables,
-    List<Mutation> mutations,
+    List<CompiledMutation> mutations,
     boolean reinvoked,
     boolean strict) {
-  static MutatingPolicy of(ObjectNode policy) {
-    var spec = policy.path("spec");
+  static MutatingPolicy of(MutatingAdmissionPolicy policy) {
+    var spec = policy.spec();
     var variables = new LinkedHashMap<String, Expression>();
-    spec.path("variables").forEach(variable -> variables.put(variable.path("name").asText(),
-        Vocabulary.mutations().compileStored(variable.path("expression").asText())));
-    return new MutatingPolicy(Metadata.name(policy), spec.path("paramKind"),
-        MatchScope.ofResources(spec.path("matchConstraints")), MatchConditions.of(spec.path("matchConditions")),
-        variables, spec.path("mutations").valueStream().map(Mutation::of).toList(),
-        spec.path("reinvocationPolicy").asText().equals("IfNeeded"),
-        !spec.path("failurePolicy").asText().equals("Ignore"));
+    spec.variables().forEach(variable -> variables.put(variable.name(),
+        Vocabulary.mutations().compileStored(variable.expression())));
+    return new MutatingPolicy(policy.name(), spec.paramKind(),
+        MatchScope.ofResources(spec.matchConstraints()), MatchConditions.of(spec.matchConditions()),
+        variables, spec.mutations().stream().map(CompiledMutation::of).toList(),
+        spec.reinvocationPolicy() == ReinvocationPolicyType.IF_NEEDED,
+        spec.failurePolicy() != FailurePolicyType.IGNORE);
   }
 }

@@ -1,13 +1,15 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamRef;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
 import java.util.List;
 
 /**
@@ -24,28 +26,28 @@ public record ParameterAccess(Lookup lookup, Permission permission) implements C
     if (!review.subject().resource().group().equals(GROUP) || review.object().isEmpty()) {
       return;
     }
-    var spec = review.object().get().path("spec");
-    if (spec.hasNonNull("paramKind") && changes(review, "/spec/paramKind")) {
-      require(review, "paramKind", "get", spec.path("paramKind"), MissingNode.getInstance());
+    // Mutating policies and their bindings have the same fields for parameters.
+    var policy = review.object(ValidatingAdmissionPolicy.TYPE).orElseThrow().spec();
+    var oldPolicy = review.old(ValidatingAdmissionPolicy.TYPE).orElse(ValidatingAdmissionPolicy.ABSENT).spec();
+    if (policy.hasParamKind() && !policy.paramKind().equals(oldPolicy.paramKind())) {
+      require(review, "paramKind", "get", policy.paramKind(), ParamRef.ABSENT);
     }
-    if (spec.hasNonNull("paramRef") && (changes(review, "/spec/paramRef") || changes(review, "/spec/policyName"))) {
+    var spec = review.object(ValidatingAdmissionPolicyBinding.TYPE).orElseThrow().spec();
+    var old = review.old(ValidatingAdmissionPolicyBinding.TYPE).orElse(ValidatingAdmissionPolicyBinding.ABSENT).spec();
+    if (spec.hasParamRef() && !(spec.paramRef().equals(old.paramRef()) && spec.policyName().equals(old.policyName()))) {
       var policies = review.subject().resource().plural().replace("policybindings", "policies");
-      var kind = lookup.read(GROUP, policies, "", spec.path("policyName").asText())
-          .map(policy -> policy.at("/spec/paramKind")).orElse(MissingNode.getInstance());
-      var reference = spec.path("paramRef");
-      require(review, "paramRef", reference.path("name").asText("").isEmpty() ? "list" : "get", kind, reference);
+      var kind = lookup.read(GROUP, policies, "", spec.policyName())
+          .map(bound -> ValidatingAdmissionPolicy.of(bound).spec().paramKind()).orElse(ParamKind.ABSENT);
+      var reference = spec.paramRef();
+      require(review, "paramRef", reference.name().isEmpty() ? "list" : "get", kind, reference);
     }
   }
 
-  private static boolean changes(Review review, String pointer) {
-    return !review.old().map(old -> old.at(pointer)).equals(review.object().map(object -> object.at(pointer)));
-  }
-
-  private void require(Review review, String field, String verb, JsonNode kind, JsonNode reference) {
-    var group = kind.isObject() ? Parameters.group(kind) : ANY;
-    var resource = kind.isObject() ? lookup.plural(group, kind.path("kind").asText()).orElse(ANY) : ANY;
-    var namespace = lookup.isClusterScoped(group, resource) ? "" : reference.path("namespace").asText("");
-    if (!permission.allows(review.user(), verb, group, resource, namespace, reference.path("name").asText(""))) {
+  private void require(Review review, String field, String verb, ParamKind kind, ParamRef reference) {
+    var group = kind.isPresent() ? Parameters.group(kind) : ANY;
+    var resource = kind.isPresent() ? lookup.plural(group, kind.kind()).orElse(ANY) : ANY;
+    var namespace = lookup.isClusterScoped(group, resource) ? "" : reference.namespace();
+    if (!permission.allows(review.user(), verb, group, resource, namespace, reference.name())) {
       var why = "user \"%s\" needs the permission to %s the parameters: resource \"%s\" in API group \"%s\" %s"
           .formatted(review.user().name(), verb, resource, group,
               namespace.isEmpty() ? "at the cluster scope" : "in the namespace \"" + namespace + "\"");

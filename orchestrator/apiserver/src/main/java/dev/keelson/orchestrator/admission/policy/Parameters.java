@@ -1,9 +1,12 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamRef;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,22 +21,23 @@ record Parameters(Lookup lookup) {
   record Found(List<Optional<ObjectNode>> found, Optional<String> error) {}
 
   /** @param namespace of the write; parameters are there, unless the reference names another one */
-  Found of(JsonNode kind, JsonNode reference, String namespace) {
-    if (!kind.isObject() || !reference.isObject()) {
+  Found of(ParamKind kind, ParamRef reference, String namespace) {
+    if (!kind.isPresent() || !reference.isPresent()) {
       return new Found(List.of(Optional.empty()), Optional.empty());
     }
     var group = group(kind);
-    var plural = lookup.plural(group, kind.path("kind").asText());
+    var plural = lookup.plural(group, kind.kind());
     if (plural.isEmpty()) {
-      return failed("the paramKind " + kind.path("kind") + " is unknown; create its CustomResourceDefinition");
+      return failed("the paramKind " + TextNode.valueOf(kind.kind())
+          + " is unknown; create its CustomResourceDefinition");
     }
     boolean namespaced = !lookup.isClusterScoped(group, plural.get());
-    var searched = namespaced ? reference.path("namespace").asText(namespace) : "";
+    var searched = !namespaced ? "" : reference.hasNamespace() ? reference.namespace() : namespace;
     if (namespaced && searched.isEmpty()) {
       return failed("the parameters are namespaced and the object is not; set paramRef.namespace");
     }
     var found = find(group, plural.get(), reference, searched);
-    if (found.isEmpty() && !reference.path("parameterNotFoundAction").asText().equals("Allow")) {
+    if (found.isEmpty() && !reference.parameterNotFoundAction().orElse("").equals("Allow")) {
       return failed("no params found for policy binding with `Deny` parameterNotFoundAction");
     }
     return new Found(found.stream().map(Optional::of).toList(), Optional.empty());
@@ -43,18 +47,18 @@ record Parameters(Lookup lookup) {
     return new Found(List.of(), Optional.of("failed to configure binding: " + why));
   }
 
-  static String group(JsonNode kind) {
-    var version = kind.path("apiVersion").asText();
+  static String group(ParamKind kind) {
+    var version = kind.apiVersion();
     return version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
   }
 
-  private List<ObjectNode> find(String group, String plural, JsonNode reference, String namespace) {
-    var name = reference.path("name").asText();
+  private List<ObjectNode> find(String group, String plural, ParamRef reference, String namespace) {
+    var name = reference.name();
     if (!name.isEmpty()) {
       return lookup.sure(group, plural, namespace, name).stream().toList();
     }
-    var selector = LabelSelector.of(reference.path("selector"));
+    var selector = LabelSelector.of(reference.selector());
     return lookup.list(group, plural, namespace).stream()
-        .filter(object -> selector.matches(object.path("metadata").path("labels"))).toList();
+        .filter(object -> selector.matches(ApiObject.of(object).metadata().labels())).toList();
   }
 }

@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Review;
@@ -12,10 +10,12 @@ import dev.keelson.orchestrator.admission.match.MatchScope;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Cause;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidationAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class Policies implements Checker {
   private final Lookup lookup;
   private final Authorizer authorizer;
   private final Map<String, Policy> policies = new ConcurrentSkipListMap<>();
-  private final Map<String, ObjectNode> bindings = new ConcurrentSkipListMap<>();
+  private final Map<String, ValidatingAdmissionPolicyBinding> bindings = new ConcurrentSkipListMap<>();
 
   /** @param authorizer answers what expressions ask */
   public Policies(Lookup lookup, Authorizer authorizer) {
@@ -38,20 +38,20 @@ public final class Policies implements Checker {
   }
 
   /** A policy is there, or is another one now. */
-  public void put(ObjectNode policy) {
-    policies.put(Metadata.name(policy), Policy.of(policy));
+  public void put(ValidatingAdmissionPolicy policy) {
+    policies.put(policy.name(), Policy.of(policy));
   }
 
-  public void remove(ObjectNode policy) {
-    policies.remove(Metadata.name(policy));
+  public void remove(ValidatingAdmissionPolicy policy) {
+    policies.remove(policy.name());
   }
 
-  public void bind(ObjectNode binding) {
-    bindings.put(Metadata.name(binding), binding);
+  public void bind(ValidatingAdmissionPolicyBinding binding) {
+    bindings.put(binding.name(), binding);
   }
 
-  public void unbind(ObjectNode binding) {
-    bindings.remove(Metadata.name(binding));
+  public void unbind(ValidatingAdmissionPolicyBinding binding) {
+    bindings.remove(binding.name());
   }
 
   @Override
@@ -60,22 +60,21 @@ public final class Policies implements Checker {
       return;
     }
     for (var binding : bindings.values()) {
-      var policy = policies.get(binding.path("spec").path("policyName").asText());
-      if (policy != null
-          && MatchScope.ofResources(binding.path("spec").path("matchResources")).of(review, lookup).isPresent()) {
+      var policy = policies.get(binding.spec().policyName());
+      if (policy != null && MatchScope.ofResources(binding.spec().matchResources()).of(review, lookup).isPresent()) {
         policy.interest().of(review, lookup)
             .ifPresent(form -> check(ConvertedReview.as(form, review, lookup.forms()), policy, binding));
       }
     }
   }
 
-  private void check(Review review, Policy policy, ObjectNode binding) {
+  private void check(Review review, Policy policy, ValidatingAdmissionPolicyBinding binding) {
     var circumstances = EvaluationContext.of(review, authorizer);
     var namespace = review.subject().namespace();
     if (!namespace.isEmpty() && review.subject().resource().namespaced()) {
       circumstances.put("namespaceObject", EvaluationContext.value(lookup.sure("", "namespaces", "", namespace)));
     }
-    var parameters = new Parameters(lookup).of(policy.paramKind(), binding.path("spec").path("paramRef"), namespace);
+    var parameters = new Parameters(lookup).of(policy.paramKind(), binding.spec().paramRef(), namespace);
     parameters.error().filter(_ -> policy.strict())
         .ifPresent(why -> answer(review, policy, binding, 0, why, "Invalid"));
     for (var each : parameters.found()) {
@@ -85,8 +84,8 @@ public final class Policies implements Checker {
     }
   }
 
-  private static void evaluate(
-      Review review, Policy policy, ObjectNode binding, Map<String, Object> variables, Budget budget) {
+  private static void evaluate(Review review, Policy policy, ValidatingAdmissionPolicyBinding binding,
+      Map<String, Object> variables, Budget budget) {
     try {
       if (!policy.conditions().hold(variables)) {
         return;
@@ -112,30 +111,27 @@ public final class Policies implements Checker {
     }
   }
 
-  private static void fail(Review review, Policy policy, ObjectNode binding, int index, BadExpression failed) {
+  private static void fail(
+      Review review, Policy policy, ValidatingAdmissionPolicyBinding binding, int index, BadExpression failed) {
     if (policy.strict()) {
       answer(review, policy, binding, index, failed.text(), "Invalid");
     }
   }
 
-  private static void answer(
-      Review review, Policy policy, ObjectNode binding, int index, String message, String reason) {
-    var actions = binding.path("spec").path("validationActions");
-    if (has(actions, "Audit")) {
+  private static void answer(Review review, Policy policy, ValidatingAdmissionPolicyBinding binding,
+      int index, String message, String reason) {
+    var actions = binding.spec().validationActions();
+    if (actions.contains(ValidationAction.AUDIT)) {
       policy.annotations().failure(binding, index, message);
     }
-    if (has(actions, "Warn")) {
+    if (actions.contains(ValidationAction.WARN)) {
       review.warnings().accept("Validation failed for ValidatingAdmissionPolicy '%s' with binding '%s': %s"
-          .formatted(policy.name(), Metadata.name(binding), message));
+          .formatted(policy.name(), binding.name(), message));
     }
-    if (has(actions, "Deny")) {
+    if (actions.contains(ValidationAction.DENY)) {
       throw denied(review, "ValidatingAdmissionPolicy '%s' with binding '%s' denied request: %s"
-          .formatted(policy.name(), Metadata.name(binding), message), reason);
+          .formatted(policy.name(), binding.name(), message), reason);
     }
-  }
-
-  private static boolean has(JsonNode actions, String action) {
-    return actions.valueStream().anyMatch(each -> each.asText().equals(action));
   }
 
   private static Refusal denied(Review review, String message, String reason) {

@@ -1,14 +1,15 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.match.EvaluationContext;
 import dev.keelson.orchestrator.admission.match.MatchConditions;
 import dev.keelson.orchestrator.admission.match.MatchScope;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
 import dev.keelson.orchestrator.cel.Expression;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.admissionregistration.v1.FailurePolicyType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.Validation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,20 +23,20 @@ import java.util.Optional;
  */
 record Policy(
     String name,
-    JsonNode paramKind,
+    ParamKind paramKind,
     MatchScope interest,
     MatchConditions conditions,
     Map<String, Expression> variables,
-    List<Validation> validations,
+    List<Check> validations,
     AuditAnnotations annotations,
     boolean strict) {
   /** A validation of a policy, with the message for its failure. */
-  record Validation(Expression expression, Optional<Expression> messageExpression, String message, String reason) {
-    static Validation of(JsonNode validation) {
-      var spoken = validation.path("messageExpression").asText("");
-      return new Validation(EvaluationContext.compile(validation.path("expression").asText()),
+  record Check(Expression expression, Optional<Expression> messageExpression, String message, String reason) {
+    static Check of(Validation validation) {
+      var spoken = validation.messageExpression();
+      return new Check(EvaluationContext.compile(validation.expression()),
           spoken.isEmpty() ? Optional.empty() : Optional.of(EvaluationContext.compile(spoken)),
-          validation.path("message").asText(""), validation.path("reason").asText("Invalid"));
+          validation.message(), validation.reason().orElse("Invalid"));
     }
 
     String text(Map<String, Object> variables, Budget budget) {
@@ -57,17 +58,17 @@ record Policy(
     }
   }
 
-  static Policy of(ObjectNode policy) {
-    var spec = policy.path("spec");
+  static Policy of(ValidatingAdmissionPolicy policy) {
+    var spec = policy.spec();
     var variables = new LinkedHashMap<String, Expression>();
-    spec.path("variables").forEach(variable -> variables.put(variable.path("name").asText(),
-        EvaluationContext.compile(variable.path("expression").asText())));
-    return new Policy(Metadata.name(policy), spec.path("paramKind"),
-        MatchScope.ofResources(spec.path("matchConstraints")), MatchConditions.of(spec.path("matchConditions")),
+    spec.variables().forEach(variable -> variables.put(variable.name(),
+        EvaluationContext.compile(variable.expression())));
+    return new Policy(policy.name(), spec.paramKind(),
+        MatchScope.ofResources(spec.matchConstraints()), MatchConditions.of(spec.matchConditions()),
         variables,
-        spec.path("validations").valueStream().map(Validation::of).toList(),
+        spec.validations().stream().map(Check::of).toList(),
         AuditAnnotations.of(policy),
-        !spec.path("failurePolicy").asText().equals("Ignore"));
+        spec.failurePolicy() != FailurePolicyType.IGNORE);
   }
 
   /** With the policy's own variables, each evaluated when it is first asked for. */

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.match.ExpressionCheck;
 import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.BadExpression;
@@ -8,60 +7,72 @@ import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.type.Declared;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.admissionregistration.v1.AuditAnnotation;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MatchCondition;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicySpec;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.PatchType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicySpec;
+import dev.keelson.orchestrator.types.admissionregistration.v1.Validation;
+import dev.keelson.orchestrator.types.admissionregistration.v1.Variable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Validates the expressions of a policy before it is stored. */
 public final class PolicyExpressions {
   private final List<FieldError> errors = new ArrayList<>();
-  private final JsonNode spec;
 
-  private PolicyExpressions(JsonNode spec) {
-    this.spec = spec;
-  }
+  private PolicyExpressions() {}
 
   /**
    * What is wrong with them.
    *
-   * @param old missing when the policy is new; what it says as well is not judged again
+   * @param old absent when the policy is new; what it says as well is not judged again
    */
-  public static List<FieldError> errors(JsonNode policy, JsonNode old, Release release) {
-    var expressions = new PolicyExpressions(policy.path("spec"));
-    if (!policy.path("spec").equals(old.path("spec"))) {
-      expressions.validations(ExpressionCheck.language(old, release), old, release);
+  public static List<FieldError> errors(
+      ValidatingAdmissionPolicy policy, ValidatingAdmissionPolicy old, Release release) {
+    var expressions = new PolicyExpressions();
+    if (!policy.spec().equals(old.spec())) {
+      expressions.validations(policy.spec(), old, release);
     }
     return expressions.errors;
   }
 
   /** The same for a MutatingAdmissionPolicy. */
-  public static List<FieldError> ofMutating(JsonNode policy, JsonNode old, Release release) {
-    var expressions = new PolicyExpressions(policy.path("spec"));
-    if (!policy.path("spec").equals(old.path("spec"))) {
-      expressions.mutations(ExpressionCheck.language(old, release));
+  public static List<FieldError> ofMutating(
+      MutatingAdmissionPolicy policy, MutatingAdmissionPolicy old, Release release) {
+    var expressions = new PolicyExpressions();
+    if (!policy.spec().equals(old.spec())) {
+      expressions.mutations(policy.spec(), ExpressionCheck.language(old, release));
     }
     return expressions.errors;
   }
 
-  private void validations(Language strict, JsonNode old, Release release) {
-    if (spec.path("validations").isEmpty() && spec.path("auditAnnotations").isEmpty()) {
+  private void validations(ValidatingAdmissionPolicySpec spec, ValidatingAdmissionPolicy old, Release release) {
+    if (spec.validations().isEmpty() && spec.auditAnnotations().isEmpty()) {
       errors.add(FieldError.required("spec.validations",
           "validations or auditAnnotations must contain at least one item"));
     }
-    var language = variables(conditions(strict));
-    check("validations", "expression", "bool", language);
-    check("validations", "messageExpression", "string", language);
+    var language = variables(spec.variables(),
+        conditions(spec.matchConditions(), spec.paramKind(), ExpressionCheck.language(old, release)));
+    check("validations", spec.validations().stream().map(Validation::expression), "expression", "bool", language);
+    check("validations", spec.validations().stream().map(Validation::messageExpression), "messageExpression", "string",
+        language);
     if (release.atLeast(Release.V1_33)) {
-      auditValues(language, old.findValuesAsText("valueExpression"));
+      auditValues(spec.auditAnnotations(), language, old.json().findValuesAsText("valueExpression"));
     }
   }
 
   /** Earlier versions of Keelson stored these unchecked, so a stored one stays valid. */
-  private void auditValues(Language language, List<String> stored) {
-    for (int i = 0; i < spec.path("auditAnnotations").size(); i++) {
+  private void auditValues(List<AuditAnnotation> annotations, Language language, List<String> stored) {
+    for (int i = 0; i < annotations.size(); i++) {
       var path = "spec.auditAnnotations[" + i + "].valueExpression";
-      var expression = spec.path("auditAnnotations").get(i).path("valueExpression").asText();
+      var expression = annotations.get(i).valueExpression();
       if (!stored.contains(expression)) {
         auditValue(path, expression, language).ifPresent(errors::add);
       }
@@ -81,44 +92,43 @@ public final class PolicyExpressions {
     }
   }
 
-  private void mutations(Language strict) {
-    var language = variables(conditions(strict).withMutations());
-    for (int i = 0; i < spec.path("mutations").size(); i++) {
-      var mutation = spec.path("mutations").get(i);
-      boolean json = mutation.path("patchType").asText().equals("JSONPatch");
+  private void mutations(MutatingAdmissionPolicySpec spec, Language strict) {
+    var language = variables(spec.variables(),
+        conditions(spec.matchConditions(), spec.paramKind(), strict).withMutations());
+    for (int i = 0; i < spec.mutations().size(); i++) {
+      var mutation = spec.mutations().get(i);
+      boolean json = mutation.patchType() == PatchType.JSON_PATCH;
       var field = json ? "jsonPatch" : "applyConfiguration";
-      if (mutation.has(field)) {
+      if (json ? mutation.hasJsonPatch() : mutation.hasApplyConfiguration()) {
         ExpressionCheck.error("spec.mutations[" + i + "]." + field + ".expression",
-            mutation.path(field).path("expression").asText(), json ? "list(JSONPatch)" : "Object", language)
-            .ifPresent(errors::add);
+            json ? mutation.jsonPatch().expression() : mutation.applyConfiguration().expression(),
+            json ? "list(JSONPatch)" : "Object", language).ifPresent(errors::add);
       }
     }
   }
 
   /** Checks the match conditions, and returns their language. */
-  private Language conditions(Language strict) {
-    var language = spec.path("paramKind").isObject()
-        ? strict.with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : strict;
-    check("matchConditions", "expression", "bool", language);
+  private Language conditions(List<MatchCondition> conditions, ParamKind parameters, Language strict) {
+    var language = parameters.isPresent() ? strict.with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : strict;
+    check("matchConditions", conditions.stream().map(MatchCondition::expression), "expression", "bool", language);
     return language;
   }
 
   /** Checks the variables, and returns the language that has them. */
-  private Language variables(Language language) {
+  private Language variables(List<Variable> declared, Language language) {
     var variables = new Variables(language);
-    for (int i = 0; i < spec.path("variables").size(); i++) {
-      var variable = spec.path("variables").get(i);
+    for (int i = 0; i < declared.size(); i++) {
+      var variable = declared.get(i);
       try {
         variables.add(variable);
       } catch (BadExpression wrong) {
-        errors.add(ExpressionCheck.invalid(
-            "spec.variables[" + i + "].expression", variable.path("expression").asText(), wrong));
+        errors.add(ExpressionCheck.invalid("spec.variables[" + i + "].expression", variable.expression(), wrong));
       }
     }
     return variables.language();
   }
 
-  private void check(String list, String field, String type, Language language) {
-    errors.addAll(ExpressionCheck.errors("spec." + list, spec.path(list), field, type, language));
+  private void check(String list, Stream<String> expressions, String field, String type, Language language) {
+    errors.addAll(ExpressionCheck.errors("spec." + list, expressions.toList(), field, type, language));
   }
 }

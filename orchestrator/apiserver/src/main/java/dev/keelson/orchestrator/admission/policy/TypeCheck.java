@@ -1,8 +1,5 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Language;
@@ -10,10 +7,16 @@ import dev.keelson.orchestrator.cel.type.ShapeTypes;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ExpressionWarning;
+import dev.keelson.orchestrator.types.admissionregistration.v1.NamedRuleWithOperations;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicySpec;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,25 +35,28 @@ public final class TypeCheck {
     this.registry = registry;
   }
 
-  /** ExpressionWarnings; empty when all is well, and for a policy that names no kinds. */
-  public ArrayNode warnings(JsonNode policy) {
-    var spec = policy.path("spec");
-    var warnings = JsonNodeFactory.instance.arrayNode();
+  /** Empty when all is well, and for a policy that names no kinds. */
+  public List<ExpressionWarning> warnings(ValidatingAdmissionPolicy policy) {
+    var spec = policy.spec();
+    var warnings = new ArrayList<ExpressionWarning>();
     var languages = new LinkedHashMap<String, Language>();
-    kinds(spec.path("matchConstraints").path("resourceRules")).forEach(resource ->
+    kinds(spec.matchConstraints().resourceRules()).forEach(resource ->
         languages.put(resource.version().group() + "/" + resource.version().version() + ", Kind=" + resource.kind(),
             language(spec, resource)));
-    for (int i = 0; i < spec.path("validations").size(); i++) {
-      for (var field : List.of("expression", "messageExpression")) {
-        var expression = spec.path("validations").get(i).path(field).asText("");
-        var warning = expression.isEmpty() ? "" : languages.entrySet().stream()
-            .flatMap(each -> complaint(each.getKey(), each.getValue(), expression)).collect(Collectors.joining("\n"));
-        if (!warning.isEmpty()) {
-          warnings.addObject().put("fieldRef", "spec.validations[" + i + "]." + field).put("warning", warning);
-        }
-      }
+    for (int i = 0; i < spec.validations().size(); i++) {
+      var validation = spec.validations().get(i);
+      var path = "spec.validations[" + i + "]";
+      warning(path + ".expression", validation.expression(), languages).ifPresent(warnings::add);
+      warning(path + ".messageExpression", validation.messageExpression(), languages).ifPresent(warnings::add);
     }
     return warnings;
+  }
+
+  private static Optional<ExpressionWarning> warning(String path, String expression, Map<String, Language> languages) {
+    var text = expression.isEmpty() ? "" : languages.entrySet().stream()
+        .flatMap(each -> complaint(each.getKey(), each.getValue(), expression)).collect(Collectors.joining("\n"));
+    return text.isEmpty()
+        ? Optional.empty() : Optional.of(ExpressionWarning.empty().setFieldRef(path).setWarning(text));
   }
 
   private static Stream<String> complaint(String kind, Language language, String expression) {
@@ -63,9 +69,9 @@ public final class TypeCheck {
   }
 
   /** Of rules without wildcards; subresources have kinds of their own. */
-  private List<Resource> kinds(JsonNode rules) {
-    return rules.valueStream().flatMap(rule -> names(rule, "apiGroups").flatMap(group ->
-            names(rule, "apiVersions").flatMap(version -> rule.path("resources").valueStream().map(JsonNode::asText)
+  private List<Resource> kinds(List<NamedRuleWithOperations> rules) {
+    return rules.stream().flatMap(rule -> names(rule.apiGroups()).flatMap(group ->
+            names(rule.apiVersions()).flatMap(version -> rule.resources().stream()
                 .filter(plural -> !plural.contains("*") && !plural.contains("/"))
                 .flatMap(plural -> registry.get().find(new GroupVersion(group, version), plural).stream()))))
         .distinct().limit(KINDS_MAX)
@@ -73,24 +79,22 @@ public final class TypeCheck {
             .thenComparing(Resource::kind)).toList();
   }
 
-  private static Stream<String> names(JsonNode rule, String field) {
-    var names = rule.path(field).valueStream().map(JsonNode::asText).toList();
+  private static Stream<String> names(List<String> names) {
     return names.stream().anyMatch(name -> name.contains("*")) ? Stream.of() : names.stream();
   }
 
-  private Language language(JsonNode spec, Resource resource) {
+  private Language language(ValidatingAdmissionPolicySpec spec, Resource resource) {
     var types = new ShapeTypes();
     var object = types.of(resource.kind(), resource.shape());
     var language = Vocabulary.strict().with(Map.of("object", object, "oldObject", object));
-    var kind = spec.path("paramKind");
-    if (kind.isObject()) {
-      var parameters = registry.get()
-          .findKind(GroupVersion.of(kind.path("apiVersion").asText()), kind.path("kind").asText());
+    var kind = spec.paramKind();
+    if (kind.isPresent()) {
+      var parameters = registry.get().findKind(GroupVersion.of(kind.apiVersion()), kind.kind());
       language = parameters.isEmpty() ? language : language.with(Map.of(Vocabulary.PARAMETERS,
           types.of(parameters.get().kind() + "Parameters", parameters.get().shape())));
     }
     var variables = new Variables(language);
-    spec.path("variables").forEach(variables::tryAdd);
+    spec.variables().forEach(variables::tryAdd);
     return variables.language();
   }
 }

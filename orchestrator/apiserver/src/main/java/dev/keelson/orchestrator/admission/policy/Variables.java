@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.types.admissionregistration.v1.Variable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -23,18 +23,18 @@ final class Variables {
   }
 
   /** @throws BadExpression when its expression is none; it may be anything then */
-  void add(JsonNode variable) {
-    var name = variable.path("name").asText();
+  void add(Variable variable) {
+    var name = variable.name();
     known.put(name, Declared.ANY);
     try {
-      known.put(name, language.examine(variable.path("expression").asText()).result());
+      known.put(name, language.examine(variable.expression()).result());
     } finally {
       declare();
     }
   }
 
   /** One whose expression is none may be anything. */
-  void tryAdd(JsonNode variable) {
+  void tryAdd(Variable variable) {
     try {
       add(variable);
     } catch (BadExpression _) {

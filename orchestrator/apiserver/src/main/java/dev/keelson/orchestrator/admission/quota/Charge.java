@@ -1,18 +1,17 @@
 package dev.keelson.orchestrator.admission.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pod.Amounts;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.HashSet;
 
 /** How much of one quota a write uses. */
 record Charge(Review review, Amounts usage) {
   /** The quota with this on its account, or the argument itself when it limits none of it; refuses what is too much. */
-  ObjectNode to(ObjectNode quota) {
-    var hard = Amounts.of(quota.path("status").path("hard"));
-    var used = Amounts.of(quota.path("status").path("used"));
+  ResourceQuota to(ResourceQuota quota) {
+    var hard = Amounts.of(quota.status().hard());
+    var used = Amounts.of(quota.status().used());
     var requested = usage.only(hard.names());
     if (requested.isEmpty()) {
       return quota;
@@ -22,16 +21,12 @@ record Charge(Review review, Amounts usage) {
     exceeded.removeIf(name -> amount(sum, name).compareTo(amount(hard, name)) <= 0);
     // A status reports what has happened already: refusing it would free nothing, and would block its controller.
     if (!exceeded.isEmpty() && !review.subject().subresource().equals("status")) {
-      throw review.forbidden("exceeded quota: %s, requested: %s, used: %s, limited: %s".formatted(name(quota),
+      throw review.forbidden("exceeded quota: %s, requested: %s, used: %s, limited: %s".formatted(quota.name(),
           requested.only(exceeded).text(), used.only(exceeded).text(), hard.only(exceeded).text()));
     }
-    var charged = quota.deepCopy();
-    charged.withObjectProperty("status").set("used", sum.tree());
+    var charged = quota.copy();
+    charged.editStatus().setUsed(sum.byName());
     return charged;
-  }
-
-  static String name(JsonNode quota) {
-    return quota.path("metadata").path("name").asText("");
   }
 
   private static Quantity amount(Amounts amounts, String name) {

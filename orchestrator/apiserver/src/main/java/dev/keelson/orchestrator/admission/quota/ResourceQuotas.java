@@ -1,21 +1,23 @@
 package dev.keelson.orchestrator.admission.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.pod.Resizing;
-import dev.keelson.orchestrator.quota.DeviceLookup;
+import dev.keelson.orchestrator.quota.DeviceClaimLookup;
 import dev.keelson.orchestrator.quota.Meter;
 import dev.keelson.orchestrator.quota.Scope;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -42,7 +44,7 @@ public final class ResourceQuotas implements Checker {
   @Override
   public void check(Review review) {
     meter(review).filter(meter -> canUseMore(review, meter))
-        .ifPresent(meter -> review.object().ifPresent(object -> check(review, meter, object)));
+        .ifPresent(meter -> review.object().map(ApiObject::of).ifPresent(object -> check(review, meter, object)));
   }
 
   private Optional<Meter> meter(Review review) {
@@ -52,39 +54,39 @@ public final class ResourceQuotas implements Checker {
     if (!counted) {
       return Optional.empty();
     }
-    var devices = new DeviceLookup(this::deviceClass, claim -> servedPod(review, claim));
+    var devices = new DeviceClaimLookup(this::deviceClass, claim -> servedPod(review, claim));
     return Optional.of(Meter.of(qualified, Instant.MIN, devices));
   }
 
-  private Optional<ObjectNode> deviceClass(String name) {
+  private Optional<DeviceClass> deviceClass(String name) {
     return lookup.plural("resource.k8s.io", "DeviceClass")
-        .flatMap(_ -> lookup.view("resource.k8s.io", "deviceclasses", "", name));
+        .flatMap(_ -> lookup.view(DeviceClass.TYPE, "", name));
   }
 
   /** The pod's status does not name a new claim yet, so only a user who may record it there is believed. */
-  private Optional<ObjectNode> servedPod(Review review, JsonNode claim) {
+  private Optional<Pod> servedPod(Review review, ResourceClaim claim) {
     var namespace = review.subject().namespace();
-    return DeviceLookup.owner(claim, name -> lookup.sureView("", "pods", namespace, name))
-        .filter(pod -> permission.allows(review.user(), "patch", "", "pods/status", namespace, Metadata.name(pod)));
+    return DeviceClaimLookup.owner(claim, name -> lookup.sureView(Pod.TYPE, namespace, name))
+        .filter(pod -> permission.allows(review.user(), "patch", "", "pods/status", namespace, pod.name()));
   }
 
   private static boolean canUseMore(Review review, Meter meter) {
     var subresource = review.subject().subresource();
     return switch (review.operation()) {
       case CREATE -> subresource.isEmpty();
-      case UPDATE -> review.old()
-          .flatMap(old -> review.object().filter(object -> meter.chargesUpdate(subresource, old, object))).isPresent();
+      case UPDATE -> review.old().flatMap(old -> review.object()
+          .filter(object -> meter.chargesUpdate(subresource, ApiObject.of(old), ApiObject.of(object)))).isPresent();
       case DELETE, CONNECT -> false;
     };
   }
 
-  private void check(Review review, Meter meter, ObjectNode object) {
+  private void check(Review review, Meter meter, ApiObject object) {
     var charges = new LinkedHashMap<String, Charge>();
-    for (var quota : lookup.list("", QUOTAS, review.subject().namespace())) {
+    for (var quota : lookup.list(ResourceQuota.TYPE, review.subject().namespace())) {
       if (concerns(meter, quota, object)) {
         var charge = charge(review, meter, quota, object);
         charge.to(quota);
-        charges.put(Charge.name(quota), charge);
+        charges.put(quota.name(), charge);
       }
     }
     charges.values().removeIf(charge -> charge.usage().isEmpty());
@@ -96,26 +98,27 @@ public final class ResourceQuotas implements Checker {
   /** An update of an outdated version will conflict and be repeated, and must not use up the quota for its retry. */
   private boolean isOutdated(Review review) {
     var subject = review.subject();
-    return review.old().flatMap(old ->
+    return review.old().map(ApiObject::of).flatMap(old ->
         lookup.read(subject.resource().group(), subject.resource().plural(), subject.namespace(), subject.name())
-            .filter(stored -> !Metadata.resourceVersion(stored).equals(Metadata.resourceVersion(old)))).isPresent();
+            .map(stored -> ApiObject.of(stored).metadata().resourceVersion())
+            .filter(stored -> !stored.equals(old.metadata().resourceVersion()))).isPresent();
   }
 
-  private static boolean concerns(Meter meter, JsonNode quota, JsonNode object) {
+  private static boolean concerns(Meter meter, ResourceQuota quota, ApiObject object) {
     return !meter.covered(hard(quota).names()).isEmpty()
         && Scope.of(quota).stream().allMatch(scope -> meter.isWithin(scope, object));
   }
 
-  private static Charge charge(Review review, Meter meter, JsonNode quota, ObjectNode object) {
+  private static Charge charge(Review review, Meter meter, ResourceQuota quota, ApiObject object) {
     var covered = meter.covered(hard(quota).names());
     meter.missing(covered, object).ifPresent(missing -> {
-      throw review.forbidden("failed quota: " + Charge.name(quota) + ": " + missing);
+      throw review.forbidden("failed quota: " + quota.name() + ": " + missing);
     });
-    var used = Amounts.of(quota.path("status").path("used"));
+    var used = Amounts.of(quota.status().used());
     // During an upgrade, an older controller reports no usage for device classes. That must not block every pod.
     if (covered.stream().anyMatch(name -> !used.names().contains(name) && !name.contains(PodClaims.CLASS_RESOURCE))) {
       // The quota controller has not counted yet what there is.
-      throw review.forbidden("status unknown for quota: " + Charge.name(quota) + ", resources: "
+      throw review.forbidden("status unknown for quota: " + quota.name() + ", resources: "
           + String.join(",", new TreeSet<>(covered)));
     }
     var usage = meter.usage(asRequested(review, object));
@@ -128,27 +131,27 @@ public final class ResourceQuotas implements Checker {
   }
 
   /** A size that the node found infeasible is not counted, but that condition is about the previous resize. */
-  private static ObjectNode asRequested(Review review, ObjectNode object) {
-    if (!review.subject().is("", "pods", "resize") || !Resizing.isInfeasible(object)) {
+  private static ApiObject asRequested(Review review, ApiObject object) {
+    if (!review.subject().is(Pod.TYPE, "resize") || !Resizing.isInfeasible(Pod.of(object.json()))) {
       return object;
     }
-    var pod = object.deepCopy();
-    pod.withObjectProperty("status").remove("conditions");
+    var pod = Pod.of(object.json()).copy();
+    pod.editStatus().removeConditions();
     return pod;
   }
 
   /** An update is charged for what it uses beyond what was charged before. */
-  private static Amounts more(Review review, Meter meter, JsonNode quota, Amounts usage) {
+  private static Amounts more(Review review, Meter meter, ResourceQuota quota, Amounts usage) {
     if (review.operation() != Operation.UPDATE) {
       return usage;
     }
-    return review.old().filter(old -> concerns(meter, quota, old)).map(meter::usage).map(usage::excess)
-        .orElse(usage);
+    return review.old().map(ApiObject::of).filter(old -> concerns(meter, quota, old)).map(meter::usage)
+        .map(usage::excess).orElse(usage);
   }
 
   private void settle(Review review, String name, Charge charge) {
     try {
-      lookup.change("", QUOTAS, review.subject().namespace(), name, charge::to);
+      lookup.change("", QUOTAS, review.subject().namespace(), name, quota -> charge.to(ResourceQuota.of(quota)).tree());
     } catch (Refusal refusal) {
       // A quota that was deleted meanwhile limits nothing.
       if (refusal.reason() != Reason.NOT_FOUND) {
@@ -157,7 +160,7 @@ public final class ResourceQuotas implements Checker {
     }
   }
 
-  private static Amounts hard(JsonNode quota) {
-    return Amounts.of(quota.path("status").path("hard"));
+  private static Amounts hard(ResourceQuota quota) {
+    return Amounts.of(quota.status().hard());
   }
 }

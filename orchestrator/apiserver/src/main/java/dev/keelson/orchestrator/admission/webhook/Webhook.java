@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.admission.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.match.ConvertedReview;
@@ -17,6 +15,12 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.admission.v1.AdmissionRequest;
+import dev.keelson.orchestrator.types.admission.v1.AdmissionReview;
+import dev.keelson.orchestrator.types.admissionregistration.v1.FailurePolicyType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhook;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ReinvocationPolicyType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.SideEffectClass;
 import dev.keelson.orchestrator.webhook.Caller;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.time.Duration;
@@ -28,29 +32,30 @@ import java.util.stream.Stream;
  * A webhook: the server to call, and the writes that it applies to (MutatingWebhook, ValidatingWebhook).
  *
  * @param configuration the name of the object that defines it
+ * @param definition also of a validating webhook, which lacks only the reinvocation policy
  * @param ids names for questions, each given once
  */
 record Webhook(
-    String configuration, JsonNode definition, MatchScope interest, Optional<MatchConditions> conditions,
+    String configuration, MutatingWebhook definition, MatchScope interest, Optional<MatchConditions> conditions,
     Supplier<String> ids) {
   private static final int SECONDS = 10;
 
-  static Webhook of(String configuration, JsonNode definition, Supplier<String> ids) {
-    var conditions = definition.path("matchConditions");
+  static Webhook of(String configuration, MutatingWebhook definition, Supplier<String> ids) {
+    var conditions = definition.matchConditions();
     return new Webhook(configuration, definition, MatchScope.ofWebhook(definition),
         conditions.isEmpty() ? Optional.empty() : Optional.of(MatchConditions.of(conditions)), ids);
   }
 
   String name() {
-    return definition.path("name").asText();
+    return definition.name();
   }
 
   boolean isReinvoked() {
-    return definition.path("reinvocationPolicy").asText().equals("IfNeeded");
+    return definition.reinvocationPolicy() == ReinvocationPolicyType.IF_NEEDED;
   }
 
   private boolean isStrict() {
-    return !definition.path("failurePolicy").asText().equals("Ignore");
+    return definition.failurePolicy() != FailurePolicyType.IGNORE;
   }
 
   /** The version in which it wants to get the write; empty if it does not apply. */
@@ -77,18 +82,19 @@ record Webhook(
    * @throws Refusal when the server says no, or nothing although it has to
    */
   Optional<JsonNode> ask(Review review, Caller caller) {
-    var effects = definition.path("sideEffects").asText();
-    if (review.dryRun() && !effects.equals("None") && !effects.equals("NoneOnDryRun")) {
+    var effects = definition.sideEffects();
+    if (review.dryRun() && effects != SideEffectClass.NONE && effects != SideEffectClass.NONE_ON_DRY_RUN) {
       throw Refusals.badRequest("admission webhook \"" + name() + "\" does not support dry run");
     }
     var question = question(review);
     Waits.begin();
     try {
-      var limit = Duration.ofSeconds(definition.path("timeoutSeconds").asLong(SECONDS));
-      var response = caller.call(definition.path("clientConfig"), question, limit).path("response");
-      if (!response.path("uid").equals(question.path("request").path("uid"))) {
-        throw new CallFailed("expected response.uid=" + question.path("request").path("uid") + ", got "
-            + response.path("uid"));
+      var limit = Duration.ofSeconds(definition.timeoutSeconds().orElse(SECONDS));
+      // No codec has checked the types in the response, so it is read as a tree.
+      var response = caller.call(definition.clientConfig(), question.json(), limit).path("response");
+      var uid = question.request().uid();
+      if (!uid.equals(response.path("uid").textValue())) {
+        throw new CallFailed("expected response.uid=\"" + uid + "\", got " + response.path("uid"));
       }
       response.path("warnings").forEach(warning -> review.warnings().accept(warning.asText()));
       response.path("auditAnnotations").properties()
@@ -107,15 +113,14 @@ record Webhook(
     }
   }
 
-  private ObjectNode question(Review review) {
-    var version = definition.path("admissionReviewVersions").valueStream().map(JsonNode::asText)
+  private AdmissionReview question(Review review) {
+    var version = definition.admissionReviewVersions().stream()
         .filter(each -> each.equals("v1") || each.equals("v1beta1")).findFirst().orElse("v1");
-    var question = JsonNodeFactory.instance.objectNode()
-        .put("kind", "AdmissionReview").put("apiVersion", "admission.k8s.io/" + version);
-    var request = question.putObject("request").put("uid", ids.get());
-    request.setAll(EvaluationContext.request(review));
-    request.set("object", review.object().<JsonNode>map(object -> object).orElse(request.nullNode()));
-    request.set("oldObject", review.old().<JsonNode>map(object -> object).orElse(request.nullNode()));
+    var question = AdmissionReview.empty().setKind("AdmissionReview").setApiVersion("admission.k8s.io/" + version);
+    var request = question.editRequest().setUid(ids.get());
+    request.tree().setAll(EvaluationContext.request(review).tree());
+    review.object().ifPresentOrElse(request::setObject, () -> request.setNull(AdmissionRequest.OBJECT_FIELD));
+    review.old().ifPresentOrElse(request::setOldObject, () -> request.setNull(AdmissionRequest.OLD_OBJECT_FIELD));
     return question;
   }
 

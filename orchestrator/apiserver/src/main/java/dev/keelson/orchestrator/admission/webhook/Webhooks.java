@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.admission.webhook;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Forms;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.match.ExemptWrites;
 import dev.keelson.orchestrator.authz.Authorizer;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,13 +36,13 @@ public final class Webhooks {
     this.ids = ids;
   }
 
-  public void put(ObjectNode configuration) {
-    configurations.put(Metadata.name(configuration), configuration.path("webhooks").valueStream()
-        .map(webhook -> Webhook.of(Metadata.name(configuration), webhook, ids)).toList());
+  public void put(ApiObject configuration) {
+    configurations.put(configuration.name(), MutatingWebhookConfiguration.of(configuration.json()).webhooks().stream()
+        .map(webhook -> Webhook.of(configuration.name(), webhook, ids)).toList());
   }
 
-  public void remove(ObjectNode configuration) {
-    configurations.remove(Metadata.name(configuration));
+  public void remove(ApiObject configuration) {
+    configurations.remove(configuration.name());
   }
 
   /** A matching webhook, with the version in which it wants to get the write. */

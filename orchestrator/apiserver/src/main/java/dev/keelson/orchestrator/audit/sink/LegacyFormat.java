@@ -1,34 +1,36 @@
 package dev.keelson.orchestrator.audit.sink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.GoQuote;
+import dev.keelson.orchestrator.types.audit.v1.Event;
+import dev.keelson.orchestrator.types.authentication.v1.UserInfo;
 import java.util.stream.Collectors;
 
 /** The line of {@code --audit-log-format=legacy}. */
 final class LegacyFormat {
   private LegacyFormat() {}
 
-  static String line(JsonNode event) {
-    var user = event.path("user");
-    var as = event.path("impersonatedUser");
-    return event.path("requestReceivedTimestamp").asText() + " AUDIT:"
-        + field("id", event.path("auditID").asText())
-        + field("stage", event.path("stage").asText())
-        + field("ip", event.path("sourceIPs").path(0).asText("<unknown>"))
-        + field("method", event.path("verb").asText())
-        + field("user", user.path("username").asText("<none>"))
+  static String line(Event event) {
+    var user = event.user();
+    var as = event.impersonatedUser();
+    var status = event.responseStatus();
+    return event.requestReceivedTimestampText() + " AUDIT:"
+        + field("id", event.auditID())
+        + field("stage", event.stage())
+        + field("ip", event.sourceIPs().stream().findFirst().orElse("<unknown>"))
+        + field("method", event.verb())
+        + field("user", user.hasUsername() ? user.username() : "<none>")
         + field("groups", groups(user, "<none>"))
-        + field("as", as.path("username").asText("<self>"))
+        + field("as", as.hasUsername() ? as.username() : "<self>")
         + field("asgroups", groups(as, "<lookup>"))
-        + field("user-agent", event.path("userAgent").asText())
-        + field("namespace", event.path("objectRef").path("namespace").asText("<none>"))
-        + field("uri", event.path("requestURI").asText())
-        + field("response", event.path("responseStatus").path("code").asText("<deferred>"));
+        + field("user-agent", event.userAgent())
+        + field("namespace", event.objectRef().hasNamespace() ? event.objectRef().namespace() : "<none>")
+        + field("uri", event.requestURI())
+        + field("response", status.hasCode() ? Integer.toString(status.code()) : "<deferred>");
   }
 
-  private static String groups(JsonNode user, String otherwise) {
-    return user.path("groups").isEmpty() ? otherwise
-        : user.path("groups").valueStream().map(name -> GoQuote.quote(name.asText())).collect(Collectors.joining(","));
+  private static String groups(UserInfo user, String otherwise) {
+    return user.groups().isEmpty() ? otherwise
+        : user.groups().stream().map(GoQuote::quote).collect(Collectors.joining(","));
   }
 
   private static String field(String name, String value) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.types.audit.v1.Event;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -64,7 +65,7 @@ public final class LogBackend implements Backend {
 
   @Override
   public byte[] encode(JsonNode event) {
-    return settings.legacy() ? LegacyFormat.line(event).getBytes(UTF_8) : JsonText.compact(event);
+    return settings.legacy() ? LegacyFormat.line(Event.of(event)).getBytes(UTF_8) : JsonText.compact(event);
   }
 
   @Override

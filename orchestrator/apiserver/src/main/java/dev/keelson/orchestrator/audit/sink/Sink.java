@@ -5,11 +5,13 @@ import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.audit.sink.EventQueue.Pending;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Batching;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Mode;
+import dev.keelson.orchestrator.types.audit.v1.Event;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -100,12 +102,10 @@ public final class Sink {
   }
 
   private static ObjectNode withoutObjects(ObjectNode event) {
-    var smaller = event.objectNode();
-    smaller.setAll(event);
-    smaller.remove(List.of("requestObject", "responseObject"));
-    smaller.putObject("annotations").put(TRUNCATED, "true")
-        .setAll(event.get("annotations") instanceof ObjectNode others ? others : event.objectNode());
-    return smaller;
+    var smaller = Event.of(event).shallowCopy().removeRequestObject().removeResponseObject()
+        .setAnnotations(Map.of(TRUNCATED, "true"));
+    smaller.annotations().putAll(Event.of(event).annotations());
+    return smaller.tree();
   }
 
   private void run() {

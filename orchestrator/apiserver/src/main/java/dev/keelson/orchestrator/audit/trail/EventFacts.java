@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.audit.trail;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.audit.policy.AuditPolicy;
@@ -16,16 +14,20 @@ import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.request.RequestReader;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.audit.v1.Event;
+import dev.keelson.orchestrator.types.audit.v1.ObjectReference;
+import dev.keelson.orchestrator.types.authentication.v1.UserInfo;
+import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.value.Times;
 import dev.keelson.serving.http.HttpCall;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of a request so far, and its form as an Event of audit.k8s.io/v1. Any thread. */
@@ -82,10 +84,10 @@ final class EventFacts {
 
   /** The object completes the reference: the URL of a creation has no name. */
   synchronized void request(JsonNode object, boolean keep) {
-    var metadata = object.path("metadata");
-    name = name.isEmpty() ? metadata.path("name").asText("") : name;
-    uid = metadata.path("uid").asText("");
-    resourceVersion = metadata.path("resourceVersion").asText("");
+    var metadata = ApiObject.of(object).metadata();
+    name = name.isEmpty() ? metadata.name() : name;
+    uid = metadata.uid();
+    resourceVersion = metadata.resourceVersion();
     if (keep) {
       request = object.deepCopy();
     }
@@ -111,89 +113,77 @@ final class EventFacts {
   }
 
   /** The fields are in the order of Kubernetes. The event shares the objects, so it must not be changed. */
-  synchronized ObjectNode event(Stage stage, Recording recording) {
+  synchronized Event event(Stage stage, Recording recording) {
     boolean isFirst = stage == Stage.REQUEST_RECEIVED;
-    var event = JsonNodeFactory.instance.objectNode().put("kind", "Event").put("apiVersion", "audit.k8s.io/v1")
-        .put("level", recording.level().toString()).put("auditID", id).put("stage", stage.toString())
-        .put("requestURI", http.target()).put("verb", info.verb());
+    var event = Event.empty().setKind("Event").setApiVersion("audit.k8s.io/v1")
+        .setLevel(recording.level().toString()).setAuditID(id).setStage(stage.toString())
+        .setRequestURI(http.target()).setVerb(info.verb());
     if (attributes != null) {
-      write(event.putObject("user"), attributes.user());
+      event.setUser(userInfo(attributes.user()));
     }
     if (impersonated != null && !isFirst) {
-      write(event.putObject("impersonatedUser"), impersonated);
+      event.setImpersonatedUser(userInfo(impersonated));
       if (!constraint.isEmpty()) {
-        event.putObject("authenticationMetadata").put("impersonationConstraint", constraint);
+        event.editAuthenticationMetadata().setImpersonationConstraint(constraint);
       }
     }
-    SourceAddresses.of(http).forEach(event.putArray("sourceIPs")::add);
+    event.setSourceIPs(SourceAddresses.of(http));
     var agent = http.header("user-agent").orElse("");
-    put(event, "userAgent",
-        agent.length() > USER_AGENT_MAX ? agent.substring(0, USER_AGENT_MAX) + "...TRUNCATED" : agent);
-    implied.flatMap(ImpliedAccess::target).or(info::target)
-        .ifPresent(target -> write(event.putObject("objectRef"), target));
+    if (!agent.isEmpty()) {
+      event.setUserAgent(agent.length() > USER_AGENT_MAX ? agent.substring(0, USER_AGENT_MAX) + "...TRUNCATED" : agent);
+    }
+    implied.flatMap(ImpliedAccess::target).or(info::target).map(this::reference).ifPresent(event::setObjectRef);
     if (!isFirst) {
-      writeStatus(event.putObject("responseStatus"));
+      writeStatus(event.editResponseStatus());
       writeObjects(event, recording);
     }
-    event.put("requestReceivedTimestamp", Times.micros(received))
-        .put("stageTimestamp", Times.micros(isFirst ? received : clock.instant()));
+    event.setRequestReceivedTimestamp(received).setStageTimestamp(isFirst ? received : clock.instant());
     if (!isFirst && !annotations.isEmpty()) {
-      annotations.forEach(event.putObject("annotations")::put);
+      event.setAnnotations(annotations);
     }
     return event;
   }
 
-  private static void write(ObjectNode node, User user) {
-    put(node, "username", user.name());
-    put(node, "uid", user.uid());
-    if (!user.groups().isEmpty()) {
-      user.groups().forEach(node.putArray("groups")::add);
-    }
-    user.extra().forEach((key, values) -> values.forEach(node.withObjectProperty("extra").putArray(key)::add));
+  private static UserInfo userInfo(User user) {
+    return UserInfo.empty().setUsername(user.name()).setUid(user.uid()).setGroups(user.groups()).setExtra(user.extra())
+        .omitEmpty();
   }
 
-  private void write(ObjectNode reference, RequestInfo.Target target) {
-    put(reference, "resource", target.resource());
-    put(reference, "namespace", target.namespace());
-    put(reference, "name", name);
-    put(reference, "uid", uid);
-    put(reference, "apiGroup", target.version().group());
-    put(reference, "apiVersion", target.version().version());
-    put(reference, "resourceVersion", resourceVersion);
-    put(reference, "subresource", target.subresource());
+  private ObjectReference reference(RequestInfo.Target target) {
+    return ObjectReference.empty().setResource(target.resource()).setNamespace(target.namespace()).setName(name)
+        .setUid(uid).setApiGroup(target.version().group()).setApiVersion(target.version().version())
+        .setResourceVersion(resourceVersion).setSubresource(target.subresource()).omitEmpty();
   }
 
-  private void writeStatus(ObjectNode status) {
-    status.putObject("metadata");
+  private void writeStatus(Status status) {
+    status.editMetadata();
     if (code == 0) {
-      status.put("status", "Success").put("message", "Connection closed early").put("code", 200);
+      status.setStatus("Success").setMessage("Connection closed early").setCode(200);
       return;
     }
     if (isStatus(response)) {
-      List.of("status", "message", "reason", "details").stream().filter(response::has)
-          .forEach(field -> status.set(field, response.get(field)));
+      Stream.of(Status.STATUS_FIELD, Status.MESSAGE_FIELD, Status.REASON_FIELD, Status.DETAILS_FIELD)
+          .filter(response::has).forEach(field -> status.tree().set(field, response.get(field)));
     }
-    status.put("code", code);
+    status.setCode(code);
   }
 
   private static boolean isStatus(JsonNode object) {
-    return object.path("kind").asText().equals("Status") && object.path("apiVersion").asText().equals("v1");
+    return ApiObject.of(object).kind().equals("Status") && ApiObject.of(object).apiVersion().equals("v1");
   }
 
   /** Bodies of other paths than resources are never recorded: the response to a joining server contains keys. */
-  private void writeObjects(ObjectNode event, Recording recording) {
+  private void writeObjects(Event event, Recording recording) {
     if (recording.level().includes(AuditLevel.REQUEST) && info.target().isPresent()) {
-      write(event, "requestObject", info.verb().equals("patch") ? patch() : request, recording);
+      event.setRequestObject(recorded(info.verb().equals("patch") ? patch() : request, recording));
     }
     if (recording.level().includes(AuditLevel.REQUEST_RESPONSE) && (info.target().isPresent() || isStatus(response))) {
-      write(event, "responseObject", response, recording);
+      event.setResponseObject(recorded(response, recording));
     }
   }
 
-  private static void write(ObjectNode event, String field, JsonNode object, Recording recording) {
-    if (!object.isMissingNode()) {
-      event.set(field, recording.omitManagedFields() ? ManagedFields.omit(object) : object);
-    }
+  private static JsonNode recorded(JsonNode object, Recording recording) {
+    return recording.omitManagedFields() ? ManagedFields.omit(object) : object;
   }
 
   /** Like other bodies, it is not parsed for a user who may not send it, nor on its way through a proxy. */
@@ -206,12 +196,6 @@ final class EventFacts {
       return Codec.parse(http.body(), isYaml ? Format.YAML : Format.JSON).root();
     } catch (Refusal malformed) {
       return MissingNode.getInstance(); // the response says what is wrong with it
-    }
-  }
-
-  private static void put(ObjectNode node, String field, String text) {
-    if (!text.isEmpty()) {
-      node.put(field, text);
     }
   }
 }

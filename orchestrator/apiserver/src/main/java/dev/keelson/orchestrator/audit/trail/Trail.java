@@ -158,6 +158,6 @@ final class Trail extends AuditContext {
   }
 
   private boolean emit(Stage stage) {
-    return !recording.includes(stage) || sinks.test(facts.event(stage, recording));
+    return !recording.includes(stage) || sinks.test(facts.event(stage, recording).tree());
   }
 }

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.authz.RbacKind;
 import dev.keelson.orchestrator.authz.Rule;
 import dev.keelson.orchestrator.authz.UserRules;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
@@ -34,8 +35,8 @@ public final class NodeAuthorizer implements Authorizer {
     this.index = index;
     this.rules = BootstrapPolicy.load().stream()
         .filter(item -> item.kind() == RbacKind.CLUSTER_ROLE)
-        .filter(item -> item.object().path("metadata").path("name").asText().equals("system:node"))
-        .flatMap(item -> Rule.all(item.object()).stream())
+        .filter(item -> item.object().name().equals("system:node"))
+        .flatMap(item -> Rule.all(ClusterRole.of(item.object().json())).stream())
         .toList();
   }
 

@@ -1,8 +1,11 @@
 package dev.keelson.orchestrator.authz.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.SecretReference;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class NodeIndex {
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
-  private record Pod(String node, Set<Reference> uses) {}
+  private record PodUses(String node, Set<Reference> uses) {}
 
   private record Volume(Reference claim, Set<Reference> secrets) {}
 
-  private final Map<String, Pod> pods = new ConcurrentHashMap<>();
+  private final Map<String, PodUses> pods = new ConcurrentHashMap<>();
   private final Map<String, Map<Reference, Set<String>>> users = new ConcurrentHashMap<>();
   private final Map<String, Volume> volumes = new ConcurrentHashMap<>();
   private final Map<Reference, Set<String>> volumesOfSecrets = new ConcurrentHashMap<>();
@@ -31,17 +34,17 @@ public final class NodeIndex {
   private final Map<String, String> slices = new ConcurrentHashMap<>();
 
   /** A pod is new, or has changed. One that has ended, or that a kubelet only mirrors, uses nothing. */
-  public void putPod(ObjectNode pod) {
-    var node = pod.path("spec").path("nodeName").asText("");
-    boolean idle = PodPhase.isEnded(pod) || pod.path("metadata").path("annotations").has(MIRROR);
-    replacePod(key(pod), node.isEmpty() ? null : new Pod(node, idle ? Set.of() : PodReferences.of(pod)));
+  public void putPod(Pod pod) {
+    var node = pod.spec().nodeName();
+    boolean idle = PodPhases.isEnded(pod) || pod.metadata().annotations().containsKey(MIRROR);
+    replacePod(key(pod), node.isEmpty() ? null : new PodUses(node, idle ? Set.of() : PodReferences.of(pod)));
   }
 
-  public void removePod(ObjectNode pod) {
+  public void removePod(Pod pod) {
     replacePod(key(pod), null);
   }
 
-  private void replacePod(String key, @Nullable Pod now) {
+  private void replacePod(String key, @Nullable PodUses now) {
     var before = now == null ? pods.remove(key) : pods.put(key, now);
     if (now != null && !now.equals(before)) {
       var uses = users.computeIfAbsent(now.node, _ -> new ConcurrentHashMap<>());
@@ -54,52 +57,51 @@ public final class NodeIndex {
     }
   }
 
-  public void putVolume(ObjectNode volume) {
+  public void putVolume(PersistentVolume volume) {
     removeVolume(volume);
-    var claim = volume.path("spec").path("claimRef");
+    var claim = volume.spec().claimRef();
     var secrets = new HashSet<Reference>();
-    for (var source : volume.path("spec")) {
+    for (var source : volume.spec().json()) {
       for (var field : source.properties()) {
         // The secrets of a CSI driver's controller are for the storage system's API, which nodes do not call.
         if (field.getKey().endsWith("ecretRef") && !field.getKey().startsWith("controller")
             && field.getValue().isObject()) {
-          secrets.add(new Reference("secrets",
-              field.getValue().path("namespace").asText(claim.path("namespace").asText()),
-              field.getValue().path("name").asText()));
+          var secret = SecretReference.of(field.getValue());
+          var namespace = secret.hasNamespace() ? secret.namespace() : claim.namespace();
+          secrets.add(new Reference("secrets", namespace, secret.name()));
         }
       }
     }
-    var share = volume.path("spec").path("azureFile");
-    if (share.isObject()) {
-      secrets.add(new Reference("secrets", share.path("secretNamespace").asText(claim.path("namespace").asText()),
-          share.path("secretName").asText()));
+    var share = volume.spec().azureFile();
+    if (share.isPresent()) {
+      secrets.add(new Reference("secrets", share.secretNamespace().orElse(claim.namespace()), share.secretName()));
     }
-    volumes.put(name(volume), new Volume(new Reference("persistentvolumeclaims",
-        claim.path("namespace").asText(), claim.path("name").asText()), secrets));
-    secrets.forEach(secret -> add(volumesOfSecrets, secret, name(volume)));
+    volumes.put(volume.name(), new Volume(new Reference("persistentvolumeclaims",
+        claim.namespace(), claim.name()), secrets));
+    secrets.forEach(secret -> add(volumesOfSecrets, secret, volume.name()));
   }
 
-  public void removeVolume(ObjectNode volume) {
-    var before = volumes.remove(name(volume));
+  public void removeVolume(PersistentVolume volume) {
+    var before = volumes.remove(volume.name());
     if (before != null) {
-      before.secrets.forEach(secret -> drop(volumesOfSecrets, secret, name(volume)));
+      before.secrets.forEach(secret -> drop(volumesOfSecrets, secret, volume.name()));
     }
   }
 
-  public void putAttachment(ObjectNode attachment) {
-    attachments.put(name(attachment), attachment.path("spec").path("nodeName").asText());
+  public void putAttachment(VolumeAttachment attachment) {
+    attachments.put(attachment.name(), attachment.spec().nodeName());
   }
 
-  public void removeAttachment(ObjectNode attachment) {
-    attachments.remove(name(attachment));
+  public void removeAttachment(VolumeAttachment attachment) {
+    attachments.remove(attachment.name());
   }
 
-  public void putSlice(ObjectNode slice) {
-    slices.put(name(slice), slice.path("spec").path("nodeName").asText());
+  public void putSlice(ResourceSlice slice) {
+    slices.put(slice.name(), slice.spec().nodeName().orElse(""));
   }
 
-  public void removeSlice(ObjectNode slice) {
-    slices.remove(name(slice));
+  public void removeSlice(ResourceSlice slice) {
+    slices.remove(slice.name());
   }
 
   /** Whether something on the node has to do with an object. */
@@ -145,11 +147,7 @@ public final class NodeIndex {
     });
   }
 
-  private static String key(JsonNode object) {
-    return object.path("metadata").path("namespace").asText() + "/" + name(object);
-  }
-
-  private static String name(JsonNode object) {
-    return object.path("metadata").path("name").asText();
+  private static String key(Pod object) {
+    return object.namespace() + "/" + object.name();
   }
 }

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.authz.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.LocalObjectReference;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -35,19 +37,17 @@ final class PodReferences {
     this.namespace = namespace;
   }
 
-  static Set<Reference> of(JsonNode pod) {
-    var metadata = pod.path("metadata");
-    var references = new PodReferences(metadata.path("namespace").asText());
-    references.walk(pod.path("spec"));
-    pod.path("status").path("resourceClaimStatuses").forEach(references::walk);
-    references.walk(pod.path("status").path("extendedResourceClaimStatus"));
-    for (var secret : pod.path("spec").path("imagePullSecrets")) {
-      references.add(SECRETS, secret.path("name"));
+  static Set<Reference> of(Pod pod) {
+    var references = new PodReferences(pod.namespace());
+    references.walk(pod.spec().json());
+    references.walk(pod.status().resourceClaimStatuses().json());
+    references.walk(pod.status().extendedResourceClaimStatus().json());
+    for (var secret : pod.spec().imagePullSecrets()) {
+      references.add(SECRETS, secret.name());
     }
-    for (var volume : pod.path("spec").path("volumes")) {
-      if (volume.has("ephemeral")) {
-        references.found.add(new Reference(CLAIMS, references.namespace,
-            metadata.path("name").asText() + "-" + volume.path("name").asText()));
+    for (var volume : pod.spec().volumes()) {
+      if (volume.hasEphemeral()) {
+        references.add(CLAIMS, pod.name() + "-" + volume.name());
       }
     }
     return Set.copyOf(references.found);
@@ -61,19 +61,19 @@ final class PodReferences {
     for (var field : node.properties()) {
       var named = NAMED.get(field.getKey());
       if (named != null) {
-        add(named, field.getValue().path("name"));
+        add(named, LocalObjectReference.of(field.getValue()).name());
       }
       var text = TEXTS.get(field.getKey());
-      if (text != null) {
-        add(text, field.getValue());
+      if (text != null && field.getValue().isTextual()) {
+        add(text, field.getValue().textValue());
       }
       walk(field.getValue());
     }
   }
 
-  private void add(String resource, JsonNode name) {
-    if (name.isTextual() && !name.asText().isEmpty()) {
-      found.add(new Reference(resource, namespace, name.asText()));
+  private void add(String resource, String name) {
+    if (!name.isEmpty()) {
+      found.add(new Reference(resource, namespace, name));
     }
   }
 }

@@ -1,13 +1,15 @@
 package dev.keelson.orchestrator.authz.webhook;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.Values;
 import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.types.authorization.v1.ResourceAttributes;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReviewSpec;
+import dev.keelson.orchestrator.types.meta.v1.FieldSelectorRequirement;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -36,40 +38,37 @@ final class ReviewSpec {
 
   /** Empty fields are present, so that expressions need no {@code has()} for them. */
   static Map<String, Object> variables(Attributes request) {
-    return Map.of("request", Values.of(complete(request, "v1"), MissingNode.getInstance()));
+    return Map.of("request", Values.of(complete(request, "v1").json(), MissingNode.getInstance()));
   }
 
   /** Without empty fields, as kube-apiserver sends it. */
-  static ObjectNode json(Attributes request, String version) {
-    return withoutEmpty(complete(request, version));
+  static SubjectAccessReviewSpec of(Attributes request, String version) {
+    var spec = complete(request, version).omitEmpty();
+    spec.resourceAttributes().toOptional().ifPresent(ResourceAttributes::omitEmpty);
+    return spec;
   }
 
-  private static ObjectNode withoutEmpty(ObjectNode node) {
-    node.removeIf(value -> value.isContainerNode() ? value.isEmpty() : value.asText().isEmpty());
-    if (node.get("resourceAttributes") instanceof ObjectNode resource) {
-      var _ = withoutEmpty(resource);
-    }
-    return node;
-  }
-
-  private static ObjectNode complete(Attributes request, String version) {
+  private static SubjectAccessReviewSpec complete(Attributes request, String version) {
     var user = request.user();
-    var spec = JsonNodeFactory.instance.objectNode().put("user", user.name()).put("uid", user.uid());
-    user.groups().forEach(spec.putArray(version.equals("v1beta1") ? "group" : "groups")::add);
-    var extra = spec.putObject("extra");
-    user.extra().forEach((key, values) -> values.forEach(extra.putArray(key)::add));
+    var spec = SubjectAccessReviewSpec.empty().setUser(user.name()).setUid(user.uid());
+    if (!version.equals("v1beta1")) {
+      spec.setGroups(user.groups());
+    } else if (!user.groups().isEmpty()) {
+      user.groups().forEach(spec.tree().putArray("group")::add); // the field's name in v1beta1
+    }
+    spec.setExtra(user.extra());
     if (!request.isResource()) {
-      spec.putObject("nonResourceAttributes").put("path", request.path()).put("verb", request.verb());
+      spec.editNonResourceAttributes().setPath(request.path()).setVerb(request.verb());
       return spec;
     }
-    var resource = spec.putObject("resourceAttributes").put("namespace", request.namespace())
-        .put("verb", request.verb()).put("group", request.group()).put("version", request.version())
-        .put("resource", request.resource()).put("subresource", request.subresource()).put("name", request.name());
+    var resource = spec.editResourceAttributes().setNamespace(request.namespace())
+        .setVerb(request.verb()).setGroup(request.group()).setVersion(request.version())
+        .setResource(request.resource()).setSubresource(request.subresource()).setName(request.name());
     // Leaving a requirement out only makes the request look broader. An escaped value was not parsed.
     new TreeMap<>(request.selected()).forEach((field, value) -> {
       if (!value.contains("\\")) {
-        resource.withObjectProperty("fieldSelector").withArrayProperty("requirements").addObject()
-            .put("key", field).put("operator", "In").putArray("values").add(value);
+        resource.editFieldSelector().editRequirements()
+            .add(FieldSelectorRequirement.empty().setKey(field).setOperator("In").setValues(List.of(value)));
       }
     });
     return spec;

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.authz.UserRules;
 import dev.keelson.orchestrator.cel.BadExpression;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReviewSpec;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.webhook.ResultCache;
 import dev.keelson.orchestrator.webhook.ReviewClient;
@@ -61,16 +62,16 @@ final class WebhookAuthorizer implements Authorizer {
   }
 
   private Decision ask(Attributes attributes) {
-    var spec = ReviewSpec.json(attributes, settings.version());
+    var spec = ReviewSpec.of(attributes, settings.version());
     return cache.get(spec.toString(), () -> call(spec), decision -> !decision.error().isEmpty() ? Duration.ZERO
         : decision.isAllowed() ? settings.authorizedTtl() : settings.unauthorizedTtl());
   }
 
-  private Decision call(JsonNode spec) {
+  private Decision call(SubjectAccessReviewSpec spec) {
     var begun = clock.instant();
     var result = "success";
     try {
-      return decision(client.send("authorization.k8s.io/" + settings.version(), "SubjectAccessReview", spec));
+      return decision(client.send("authorization.k8s.io/" + settings.version(), "SubjectAccessReview", spec.json()));
     } catch (IOException failed) {
       result = failed.getCause() instanceof TimeoutException ? "timeout" : "error";
       if (!settings.deniesOnFailure()) {
@@ -83,6 +84,7 @@ final class WebhookAuthorizer implements Authorizer {
     }
   }
 
+  /** No codec has checked the status. A view would take 1 or "true" for true. */
   private static Decision decision(JsonNode status) {
     var text = status.path("reason").asText("");
     var reason = text.substring(0, Math.min(text.length(), REASON_CHARACTERS_MAX));

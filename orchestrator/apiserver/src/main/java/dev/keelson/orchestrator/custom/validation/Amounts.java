@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.custom.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -10,29 +11,30 @@ import java.util.List;
 final class Amounts {
   private Amounts() {}
 
-  static void check(String path, JsonNode value, JsonNode schema, List<FieldError> errors, Release release) {
+  static void check(String path, JsonNode value, JSONSchemaProps schema, List<FieldError> errors, Release release) {
     var number = value.decimalValue();
-    if (schema.has("maximum")) {
-      boolean exclusive = schema.path("exclusiveMaximum").asBoolean();
-      if (number.compareTo(schema.path("maximum").decimalValue()) >= (exclusive ? 0 : 1)) {
+    if (schema.hasMaximum()) {
+      var maximum = exact(schema, JSONSchemaProps.MAXIMUM_FIELD);
+      boolean exclusive = schema.exclusiveMaximum();
+      if (number.compareTo(maximum) >= (exclusive ? 0 : 1)) {
         errors.add(Wording.invalid(path, value,
-            (exclusive ? "should be less than " : "should be less than or equal to ") + text(schema, "maximum")));
+            (exclusive ? "should be less than " : "should be less than or equal to ") + text(maximum)));
       }
     }
-    if (schema.has("minimum")) {
-      boolean exclusive = schema.path("exclusiveMinimum").asBoolean();
-      if (number.compareTo(schema.path("minimum").decimalValue()) <= (exclusive ? 0 : -1)) {
+    if (schema.hasMinimum()) {
+      var minimum = exact(schema, JSONSchemaProps.MINIMUM_FIELD);
+      boolean exclusive = schema.exclusiveMinimum();
+      if (number.compareTo(minimum) <= (exclusive ? 0 : -1)) {
         errors.add(Wording.invalid(path, value,
-            (exclusive ? "should be greater than " : "should be greater than or equal to ")
-                + text(schema, "minimum")));
+            (exclusive ? "should be greater than " : "should be greater than or equal to ") + text(minimum)));
       }
     }
-    var step = schema.path("multipleOf").decimalValue();
+    var step = exact(schema, JSONSchemaProps.MULTIPLE_OF_FIELD);
     if (step.signum() > 0 && number.remainder(step).signum() != 0) {
-      errors.add(Wording.invalid(path, value, "should be a multiple of " + text(schema, "multipleOf")));
+      errors.add(Wording.invalid(path, value, "should be a multiple of " + text(step)));
     }
-    var format = schema.path("format").asText();
-    boolean fits = switch (schema.path("type").asText() + " " + format) {
+    var format = schema.format();
+    boolean fits = switch (schema.type() + " " + format) {
       case "integer int32" -> value.canConvertToInt();
       case "number float" -> Float.isFinite(value.floatValue());
       default -> true;
@@ -42,12 +44,12 @@ final class Amounts {
     }
   }
 
-  private static String text(JsonNode schema, String bound) {
-    var number = schema.path(bound).decimalValue();
-    return number.signum() == 0 ? "0" : plain(number.stripTrailingZeros());
+  /** The view's double would round a large integer. */
+  private static BigDecimal exact(JSONSchemaProps schema, String bound) {
+    return schema.json().path(bound).decimalValue();
   }
 
-  private static String plain(BigDecimal number) {
-    return number.toPlainString();
+  private static String text(BigDecimal number) {
+    return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
   }
 }

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.JSONSchemaPropsField;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -15,36 +15,37 @@ final class DefaultValues {
 
   private DefaultValues() {}
 
-  static void check(FieldValue root) {
-    var resource = JsonNodeFactory.instance.objectNode().<ObjectNode>setAll((ObjectNode) root.node());
-    visit(root.with(resource.put(Structure.EMBEDDED, true)), false, (schema, inResourceField) -> {
-      var value = schema.at("default");
-      if (!inResourceField && hasUnknown(value.node(), schema.node(), false)) {
+  static void check(JSONSchemaPropsField root) {
+    var resource = root.view().shallowCopy().setXKubernetesEmbeddedResource(true);
+    visit(root.with(resource.json()), false, (schema, inResourceField) -> {
+      var value = schema.defaultValue();
+      if (!inResourceField && hasUnknown(value.node(), schema.view(), false)) {
         value.invalid("must not have unknown fields");
       }
-      report(value, new SchemaCheck(schema.node(), schema.release()).defaultErrors(value.node()));
+      report(value, new SchemaCheck(schema.view(), schema.release()).defaultErrors(value.node()));
     });
   }
 
   /** Call this only after the cost of the rules has been checked, which limits the work here. */
-  static void checkRules(FieldValue root) {
+  static void checkRules(JSONSchemaPropsField root) {
     visit(root, false, (schema, _) ->
-        report(schema.at("default"), new ObjectRules(schema.node()).errors(schema.at("default").node(), NOTHING)));
+        report(schema.defaultValue(), new ObjectRules(schema.view()).errors(schema.defaultValue().node(), NOTHING)));
   }
 
   /** Visits the schemas that have a default. Like Kubernetes, it does not enter {@code additionalProperties}. */
-  private static void visit(FieldValue schema, boolean inResourceField, BiConsumer<FieldValue, Boolean> action) {
-    boolean embedded = schema.at(Structure.EMBEDDED).flag();
+  private static void visit(
+      JSONSchemaPropsField schema, boolean inResourceField, BiConsumer<JSONSchemaPropsField, Boolean> action) {
+    boolean embedded = schema.xKubernetesEmbeddedResource().flag();
     boolean within = inResourceField && !embedded;
-    if (schema.at("default").present()) {
+    if (schema.defaultValue().present()) {
       action.accept(schema, within);
     }
-    if (schema.at("items").node().isObject()) {
-      visit(schema.at("items"), within, action);
+    if (schema.itemsField().node().isObject()) {
+      visit(Subschemas.items(schema), within, action);
     }
-    for (var name : schema.at("properties").keys()) {
+    for (var name : schema.properties().keys()) {
       boolean resourceField = embedded && Structure.RESOURCE_FIELDS.contains(name);
-      visit(schema.at("properties").key(name), within || resourceField, action);
+      visit(schema.properties().key(name), within || resourceField, action);
     }
   }
 
@@ -56,19 +57,17 @@ final class DefaultValues {
   }
 
   /** @param inOpenList whether the value is an item of a list that preserves unknown fields */
-  private static boolean hasUnknown(JsonNode value, JsonNode schema, boolean inOpenList) {
-    boolean open = inOpenList || schema.path(Structure.OPEN).asBoolean();
+  private static boolean hasUnknown(JsonNode value, JSONSchemaProps schema, boolean inOpenList) {
+    boolean open = inOpenList || schema.xKubernetesPreserveUnknownFields().orElse(false);
     if (value.isArray()) {
-      return value.valueStream().anyMatch(item -> hasUnknown(item, schema.path("items"), open));
+      return value.valueStream().anyMatch(item -> hasUnknown(item, Subschemas.items(schema), open));
     }
     return value.properties().stream().anyMatch(member -> {
-      if (schema.path(Structure.EMBEDDED).asBoolean() && Structure.RESOURCE_FIELDS.contains(member.getKey())) {
+      if (schema.xKubernetesEmbeddedResource() && Structure.RESOURCE_FIELDS.contains(member.getKey())) {
         return false;
       }
-      var properties = schema.path("properties");
-      var inner = properties.has(member.getKey())
-          ? properties.path(member.getKey()) : schema.path("additionalProperties");
-      return inner.isMissingNode() ? !open : hasUnknown(member.getValue(), inner, false);
+      var inner = Subschemas.member(schema, member.getKey());
+      return inner.json().isMissingNode() ? !open : hasUnknown(member.getValue(), inner, false);
     });
   }
 }

@@ -5,12 +5,22 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.Check;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionSpecField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionVersionField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.JSONSchemaPropsField;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionSpec;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
+import dev.keelson.orchestrator.types.apiextensions.v1.ValidationRule;
 import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.view.KeyedList;
+import dev.keelson.orchestrator.view.View;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -19,66 +29,65 @@ import java.util.stream.Stream;
  * more lenient rules and must remain updatable. Owned by one check.
  */
 public final class DefinitionCheck {
-  private static final JsonNode NOTHING = MissingNode.getInstance();
-  private static final List<Map.Entry<String, Check>> FIELDS = List.of(
-      Map.entry("subresources", VersionFields::scale),
-      Map.entry("additionalPrinterColumns", VersionFields::columns),
-      Map.entry("selectableFields", VersionFields::selectable));
-
   private final List<FieldError> errors = new ArrayList<>();
-  private final JsonNode versions;
-  private final JsonNode oldVersions;
+  private final List<CustomResourceDefinitionVersion> versions;
+  private final KeyedList<CustomResourceDefinitionVersion> oldVersions;
   private final Release release;
 
-  private DefinitionCheck(JsonNode versions, JsonNode oldVersions, Release release) {
-    this.versions = versions;
-    this.oldVersions = oldVersions;
+  private DefinitionCheck(CustomResourceDefinitionSpec spec, CustomResourceDefinitionSpec old, Release release) {
+    this.versions = spec.versions();
+    this.oldVersions = old.versions();
     this.release = release;
   }
 
   /** The old definition is missing on creation. */
-  public static List<FieldError> errors(JsonNode definition, JsonNode old, Release release) {
-    var spec = definition.path("spec");
-    var check = new DefinitionCheck(spec.path("versions"), old.path("spec").path("versions"), release);
-    if (spec.path("preserveUnknownFields").asBoolean() && !old.path("spec").path("preserveUnknownFields").asBoolean()) {
-      check.needsPruning(check.value("spec", spec, check.errors));
+  public static List<FieldError> errors(
+      CustomResourceDefinition definition, CustomResourceDefinition old, Release release) {
+    var spec = definition.spec();
+    var check = new DefinitionCheck(spec, old.spec(), release);
+    if (spec.preserveUnknownFields() && !old.spec().preserveUnknownFields()) {
+      check.needsPruning(CustomResourceDefinitionSpecField.of(check.value("spec", spec, check.errors)));
     }
     check.schemas();
-    FIELDS.forEach(field -> check.field(field.getKey(), field.getValue()));
+    check.field(version -> version.subresources().json(), VersionFields::scale);
+    check.field(version -> version.additionalPrinterColumns().json(), VersionFields::columns);
+    check.field(version -> version.selectableFields().json(), VersionFields::selectable);
     return check.errors;
   }
 
-  private void needsPruning(FieldValue spec) {
-    if (spec.at("versions").items().stream().flatMap(version -> Subschemas.all(version.at("schema", "openAPIV3Schema")))
-        .anyMatch(schema -> schema.at("default").present())) {
-      spec.at("preserveUnknownFields").invalid("must be false in order to use defaults in the schema");
+  private void needsPruning(CustomResourceDefinitionSpecField spec) {
+    if (spec.versions().stream().flatMap(version -> Subschemas.all(version.schema().openAPIV3Schema()))
+        .anyMatch(schema -> schema.defaultValue().present())) {
+      spec.preserveUnknownFields().invalid("must be false in order to use defaults in the schema");
     }
-    if (!spec.at("conversion", "strategy").is("None")) {
-      spec.at("conversion", "strategy").invalid("must be None if spec.preserveUnknownFields is true");
+    if (!spec.conversion().strategy().is("None")) {
+      spec.conversion().strategy().invalid("must be None if spec.preserveUnknownFields is true");
     }
   }
 
   /** Kubernetes validates a field that all versions share once, and reports it under the path that v1beta1 had. */
-  private boolean isShared(String field) {
+  private boolean isShared(Function<CustomResourceDefinitionVersion, JsonNode> field) {
     return release.atLeast(Release.V1_33) && !versions.isEmpty()
-        && versions.valueStream().allMatch(version -> Trees.same(version.path(field), versions.get(0).path(field)));
+        && versions.stream().map(field).allMatch(value -> Trees.same(value, field.apply(versions.getFirst())));
   }
 
-  private void field(String field, Check check) {
+  private void field(
+      Function<CustomResourceDefinitionVersion, JsonNode> field, Check<CustomResourceDefinitionVersionField> check) {
     boolean shared = isShared(field);
     for (int i = 0; i < versions.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var version = versions.get(i);
-      if (version.has(field)) {
+      if (!field.apply(version).isMissingNode()) {
         // Shared selectable fields are still checked against each version's schema.
-        added(shared ? "spec" : "spec.versions[" + i + "]", version, counterpart(version), check).stream()
-            .filter(error -> !errors.contains(error)).forEach(errors::add);
+        newErrors(shared ? "spec" : "spec.versions[" + i + "]", version, counterpart(version),
+                value -> check.on(CustomResourceDefinitionVersionField.of(value)))
+            .stream().filter(error -> !errors.contains(error)).forEach(errors::add);
       }
     }
   }
 
   private void schemas() {
-    if (isShared("schema")) {
-      schema("spec.validation", versions.get(0), versions.valueStream().anyMatch(DefinitionCheck::hasStatus));
+    if (isShared(version -> version.schema().json())) {
+      schema("spec.validation", versions.get(0), versions.stream().anyMatch(DefinitionCheck::hasStatus));
       return;
     }
     for (int i = 0; i < versions.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
@@ -86,19 +95,19 @@ public final class DefinitionCheck {
     }
   }
 
-  private void schema(String parent, JsonNode version, boolean status) {
+  private void schema(String parent, CustomResourceDefinitionVersion version, boolean status) {
     var path = parent + ".openAPIV3Schema";
     var schema = schemaOf(version);
-    if (!schema.isObject()) {
+    if (!schema.isPresent()) {
       return;
     }
     var old = schemaOf(counterpart(version));
     int before = errors.size();
     if (status) {
-      boolean hadStatus = oldVersions.valueStream().anyMatch(DefinitionCheck::hasStatus);
-      errors.addAll(added(path, schema, hadStatus ? old : NOTHING, Keywords::rootWithStatus));
+      boolean hadStatus = oldVersions.stream().anyMatch(DefinitionCheck::hasStatus);
+      errors.addAll(added(path, schema, hadStatus ? old : JSONSchemaProps.ABSENT, Keywords::rootWithStatus));
     }
-    if (oldVersions.valueStream().anyMatch(stored -> Trees.same(schemaOf(stored), schema))) {
+    if (oldVersions.stream().anyMatch(stored -> schemaOf(stored).sameAs(schema))) {
       return;
     }
     errors.addAll(added(path, schema, old, Keywords::root));
@@ -116,21 +125,25 @@ public final class DefinitionCheck {
   }
 
   private List<String> storedExpressions() {
-    return Stream.of("rule", "messageExpression").flatMap(field -> oldVersions.findValuesAsText(field).stream())
-        .toList();
+    return Stream.of(ValidationRule.RULE_FIELD, ValidationRule.MESSAGE_EXPRESSION_FIELD)
+        .flatMap(field -> oldVersions.json().findValuesAsText(field).stream()).toList();
   }
 
-  private boolean passes(String path, JsonNode schema, JsonNode old, Check check) {
+  private boolean passes(String path, JSONSchemaProps schema, JSONSchemaProps old, Check<JSONSchemaPropsField> check) {
     return !errors.addAll(added(path, schema, old, check));
   }
 
+  private List<FieldError> added(
+      String path, JSONSchemaProps schema, JSONSchemaProps old, Check<JSONSchemaPropsField> check) {
+    return newErrors(path, schema, old, value -> check.on(JSONSchemaPropsField.of(value)));
+  }
+
   /** The errors of a value that the old one would not have in the same place. */
-  private List<FieldError> added(String path, JsonNode value, JsonNode old, Check check) {
+  private List<FieldError> newErrors(String path, View value, View old, Check<FieldValue> check) {
     var found = new ArrayList<FieldError>();
     check.on(value(path, value, found));
     // A full list may hide new errors behind the old ones.
-    if (!found.isEmpty() && !old.isMissingNode()
-        && (found.size() < FieldError.REPORTED_MAX || Trees.same(value, old))) {
+    if (!found.isEmpty() && old.isPresent() && (found.size() < FieldError.REPORTED_MAX || value.sameAs(old))) {
       var known = new ArrayList<FieldError>();
       check.on(value(path, old, known));
       found.removeAll(new HashSet<>(known));
@@ -138,22 +151,22 @@ public final class DefinitionCheck {
     return found;
   }
 
-  private FieldValue value(String path, JsonNode value, List<FieldError> found) {
-    return FieldValue.of(NOTHING, found, release).at(path).with(value);
+  private FieldValue value(String path, View value, List<FieldError> found) {
+    return FieldValue.of(MissingNode.getInstance(), found, release).at(path).with(value.json());
   }
 
   /** The stored version of the same name. A new version is usually a copy of the storage version. */
-  private JsonNode counterpart(JsonNode version) {
-    return oldVersions.valueStream().filter(old -> old.path("name").equals(version.path("name"))).findFirst()
-        .or(() -> oldVersions.valueStream().filter(old -> old.path("storage").asBoolean()).findFirst())
-        .orElse(NOTHING);
+  private CustomResourceDefinitionVersion counterpart(CustomResourceDefinitionVersion version) {
+    return oldVersions.find(version.name())
+        .or(() -> oldVersions.stream().filter(CustomResourceDefinitionVersion::storage).findFirst())
+        .orElse(CustomResourceDefinitionVersion.ABSENT);
   }
 
-  private static JsonNode schemaOf(JsonNode version) {
-    return version.path("schema").path("openAPIV3Schema");
+  private static JSONSchemaProps schemaOf(CustomResourceDefinitionVersion version) {
+    return version.schema().openAPIV3Schema();
   }
 
-  private static boolean hasStatus(JsonNode version) {
-    return version.path("subresources").has("status");
+  private static boolean hasStatus(CustomResourceDefinitionVersion version) {
+    return version.subresources().hasStatus();
   }
 }

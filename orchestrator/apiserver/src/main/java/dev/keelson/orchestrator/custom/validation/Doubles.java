@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.custom.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.HashMap;
 import java.util.List;
 
@@ -10,8 +11,8 @@ import java.util.List;
 final class Doubles {
   private Doubles() {}
 
-  static void check(String path, JsonNode list, JsonNode schema, List<FieldError> errors) {
-    var type = schema.path("x-kubernetes-list-type").asText();
+  static void check(String path, JsonNode list, JSONSchemaProps schema, List<FieldError> errors) {
+    var type = schema.xKubernetesListType().orElse("");
     if (!type.equals("set") && !type.equals("map")) {
       return;
     }
@@ -30,11 +31,11 @@ final class Doubles {
     }
   }
 
-  private static JsonNode key(JsonNode item, JsonNode schema) {
+  private static JsonNode key(JsonNode item, JSONSchemaProps schema) {
     var key = JsonNodeFactory.instance.objectNode();
-    for (var name : schema.path("x-kubernetes-list-map-keys")) {
-      if (item.has(name.asText())) {
-        key.set(name.asText(), item.path(name.asText()));
+    for (var name : schema.xKubernetesListMapKeys()) {
+      if (item.has(name)) {
+        key.set(name, item.path(name));
       }
     }
     return key;

@@ -3,7 +3,8 @@ package dev.keelson.orchestrator.custom.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.Metadata;
+import dev.keelson.orchestrator.rules.fields.meta.v1.ObjectMetaField;
+import dev.keelson.orchestrator.rules.meta.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
@@ -21,7 +22,8 @@ final class Embedded {
     text(prefix + "apiVersion", object.path("apiVersion"), required, Embedded::apiVersion).ifPresent(errors::add);
     text(prefix + "kind", object.path("kind"), required, Embedded::kind).ifPresent(errors::add);
     if (object.path("metadata").isObject()) {
-      Metadata.embedded(FieldValue.of(object, errors).at(prefix + "metadata").with(object.path("metadata")));
+      Metadata.embedded(
+          ObjectMetaField.of(FieldValue.of(object, errors).at(prefix + "metadata").with(object.path("metadata"))));
     }
   }
 

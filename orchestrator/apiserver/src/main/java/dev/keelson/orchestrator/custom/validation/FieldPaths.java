@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.regex.Pattern;
 
@@ -16,12 +16,12 @@ final class FieldPaths {
    * @param brackets whether names may be written as {@code ['name']}
    * @throws InvalidValue if the path is malformed, or the schema has no such field
    */
-  static JsonNode resolve(String path, JsonNode root, boolean brackets) {
+  static JSONSchemaProps resolve(String path, JSONSchemaProps root, boolean brackets) {
     return walk(path, root, brackets, new StringBuilder());
   }
 
   /** The path below {@code parent} as a field error names it: {@code spec.labels[a.b]}. */
-  static String inError(String parent, String path, JsonNode schema) {
+  static String inError(String parent, String path, JSONSchemaProps schema) {
     var steps = new StringBuilder();
     try {
       var _ = walk(path, schema, true, steps);
@@ -31,7 +31,7 @@ final class FieldPaths {
     return (parent + (steps.indexOf("[") == 0 ? "." : "") + steps).replaceFirst("^\\.", "");
   }
 
-  private static JsonNode walk(String path, JsonNode root, boolean brackets, StringBuilder steps) {
+  private static JSONSchemaProps walk(String path, JSONSchemaProps root, boolean brackets, StringBuilder steps) {
     var schema = root;
     var step = STEP.matcher(path);
     for (int at = 0; at < path.length(); at = step.end()) {
@@ -42,9 +42,9 @@ final class FieldPaths {
         throw new InvalidValue(malformed(path.substring(at)));
       }
       var name = step.group(1) != null ? step.group(1) : step.group(2).replaceAll("\\\\(['\\\\])", "$1");
-      steps.append(schema.has("properties") ? "." + name : "[" + name + "]");
-      schema = schema.has("properties") ? schema.path("properties").path(name) : schema.path("additionalProperties");
-      if (schema.isMissingNode()) {
+      steps.append(schema.hasProperties() ? "." + name : "[" + name + "]");
+      schema = schema.hasProperties() ? schema.properties().getOrZero(name) : Subschemas.values(schema);
+      if (schema.json().isMissingNode()) {
         throw new InvalidValue("does not refer to a valid field");
       }
     }

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
 import com.google.common.base.CaseFormat;
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.JSONSchemaPropsField;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,22 +27,22 @@ final class Keywords {
    */
   private record Place(boolean inResourceField, String noDefault) {}
 
-  static void check(FieldValue root) {
+  static void check(JSONSchemaPropsField root) {
     node(root, new Place(false, ""), true);
   }
 
-  static void root(FieldValue root) {
-    if (root.at("nullable").flag()) {
-      root.at("nullable").forbidden("nullable cannot be true at the root");
+  static void root(JSONSchemaPropsField root) {
+    if (root.nullable().flag()) {
+      root.nullable().forbidden("nullable cannot be true at the root");
     }
   }
 
   /** Reports only the first problem, as Kubernetes does. */
-  static void rootWithStatus(FieldValue root) {
+  static void rootWithStatus(JSONSchemaPropsField root) {
     var condition = " at the root of the schema if the status subresource is enabled";
-    boolean reference = List.of("id", "$schema", "$ref").stream().anyMatch(root.node()::has);
-    if (!reference && !root.at("type").blank() && !root.at("type").is("object")) {
-      root.at("type").invalid("only \"object\" is allowed as the type" + condition);
+    boolean reference = root.id().present() || root.schema().present() || root.ref().present();
+    if (!reference && !root.type().blank() && !root.type().is("object")) {
+      root.type().invalid("only \"object\" is allowed as the type" + condition);
     } else if (!WITH_STATUS.containsAll(root.keys())) {
       var names = WITH_STATUS.stream().map(Keywords::goName).toList();
       root.invalidWhole("only [" + String.join(" ", names) + "] fields are allowed" + condition);
@@ -56,16 +56,16 @@ final class Keywords {
   }
 
   /** Reports the first keyword that makes it pointless to ask whether the schema is structural. */
-  static void supported(FieldValue root) {
+  static void supported(JSONSchemaPropsField root) {
     Subschemas.all(root).flatMap(schema -> unsupported(schema).stream()).findFirst()
         .ifPresent(problem -> root.invalid("", problem));
   }
 
-  private static Optional<String> unsupported(FieldValue schema) {
-    if (schema.at(Structure.OPEN).is("false")) {
+  private static Optional<String> unsupported(JSONSchemaPropsField schema) {
+    if (schema.xKubernetesPreserveUnknownFields().is("false")) {
       return Optional.of("internal error: '" + Structure.OPEN + "' must be true or undefined");
     }
-    if (!schema.at("items").items().isEmpty()) {
+    if (!schema.itemsField().items().isEmpty()) {
       return Optional.of("OpenAPIV3Schema 'items' must be a schema, but is an array");
     }
     return UNSUPPORTED.stream().filter(keyword -> schema.at(keyword).present())
@@ -73,25 +73,26 @@ final class Keywords {
         .map(keyword -> "OpenAPIV3Schema '" + keyword.replace("$schema", "schema") + "' is not supported");
   }
 
-  private static void node(FieldValue schema, Place place, boolean root) {
+  private static void node(JSONSchemaPropsField schema, Place place, boolean root) {
     values(schema);
     ListTypes.check(schema);
-    var rules = schema.at("x-kubernetes-validations").items();
+    var rules = schema.xKubernetesValidations();
     rules.forEach(RuleTexts::check);
-    if (rules.stream().anyMatch(rule -> !rule.at("fieldPath").blank()) && schema.passes(Keywords::supported)) {
+    if (rules.stream().anyMatch(rule -> !rule.fieldPath().blank())
+        && schema.passes(value -> supported(JSONSchemaPropsField.of(value)))) {
       rules.forEach(rule -> RuleTexts.checkTarget(rule, schema));
     }
-    if (schema.at("default").present() && !place.noDefault().isEmpty()) {
-      schema.at("default").forbidden("must not be set " + place.noDefault());
+    if (schema.defaultValue().present() && !place.noDefault().isEmpty()) {
+      schema.defaultValue().forbidden("must not be set " + place.noDefault());
     }
-    boolean embedded = schema.at(Structure.EMBEDDED).flag();
+    boolean embedded = schema.xKubernetesEmbeddedResource().flag();
     if (embedded && place.inResourceField()) {
-      schema.at(Structure.EMBEDDED).forbidden("must not be used inside of resource meta");
+      schema.xKubernetesEmbeddedResource().forbidden("must not be used inside of resource meta");
     }
-    for (var name : schema.at("properties").keys()) {
+    for (var name : schema.properties().keys()) {
       var inner = (root || embedded) && Structure.RESOURCE_FIELDS.contains(name)
           ? new Place(true, root ? "in top-level " + name : place.noDefault()) : place;
-      node(schema.at("properties").key(name), inner, false);
+      node(schema.properties().key(name), inner, false);
     }
     for (var inner : Subschemas.unnamed(schema)) {
       boolean inMetadataMap = place.inResourceField() && inner.path().endsWith(".additionalProperties");
@@ -100,8 +101,8 @@ final class Keywords {
     }
   }
 
-  private static void values(FieldValue schema) {
-    var type = schema.at("type");
+  private static void values(JSONSchemaPropsField schema) {
+    var type = schema.type();
     if (!type.blank() && !TYPES.contains(type.text())) {
       type.unsupported(TYPES);
     }
@@ -110,19 +111,19 @@ final class Keywords {
     }
     UNSUPPORTED.stream().filter(keyword -> !keyword.equals("$schema") && schema.at(keyword).present())
         .forEach(keyword -> schema.at(keyword).forbidden(keyword + " is not supported"));
-    if (!schema.at("items").items().isEmpty()) {
-      schema.at("items").forbidden("items must be a schema object and not an array");
+    if (!schema.itemsField().items().isEmpty()) {
+      schema.itemsField().forbidden("items must be a schema object and not an array");
     }
-    if (schema.at("uniqueItems").flag()) {
-      schema.at("uniqueItems")
+    if (schema.uniqueItems().flag()) {
+      schema.uniqueItems()
           .forbidden("uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
     }
-    var others = schema.at("additionalProperties");
-    if (others.present() && !others.flag() && !schema.at("properties").blank()) {
+    var others = schema.additionalProperties();
+    if (others.present() && !others.flag() && !schema.properties().blank()) {
       others.forbidden("additionalProperties and properties are mutual exclusive");
     }
-    if (schema.at(Structure.OPEN).is("false")) {
-      schema.at(Structure.OPEN).invalid("must be true or undefined");
+    if (schema.xKubernetesPreserveUnknownFields().is("false")) {
+      schema.xKubernetesPreserveUnknownFields().invalid("must be true or undefined");
     }
   }
 }

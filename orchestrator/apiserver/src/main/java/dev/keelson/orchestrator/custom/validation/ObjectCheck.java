@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.custom.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,7 @@ public final class ObjectCheck {
   private final SchemaCheck form;
   private final Optional<ObjectRules> rules;
 
-  /** @param schema JSONSchemaProps */
-  public ObjectCheck(JsonNode schema, Release release) {
+  public ObjectCheck(JSONSchemaProps schema, Release release) {
     this.form = new SchemaCheck(schema, release);
     this.rules = ObjectRules.any(schema) ? Optional.of(new ObjectRules(schema)) : Optional.empty();
   }

@@ -8,6 +8,8 @@ import dev.keelson.orchestrator.cel.Expression;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.Values;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
+import dev.keelson.orchestrator.types.apiextensions.v1.ValidationRule;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,12 +24,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * Compiled on first use. Any thread.
  */
 public final class ObjectRules {
-  private static final String RULES = "x-kubernetes-validations";
   private static final String SELF = "self";
   private static final String OLD = "oldSelf";
   private static final JsonNode NOTHING = MissingNode.getInstance();
 
-  private final JsonNode schema;
+  private final JSONSchemaProps schema;
   private final Map<String, Expression> expressions = new ConcurrentHashMap<>();
 
   /** Made once for all: it takes long. */
@@ -35,20 +36,15 @@ public final class ObjectRules {
     static final Language LANGUAGE = new Language(Set.of(SELF, OLD));
   }
 
-  /** @param schema JSONSchemaProps */
-  public ObjectRules(JsonNode schema) {
+  public ObjectRules(JSONSchemaProps schema) {
     this.schema = schema;
   }
 
   /** Whether a schema has rules anywhere. */
-  public static boolean any(JsonNode schema) {
-    return schema.has(RULES)
-        || schema.path("properties").valueStream().anyMatch(ObjectRules::any)
-        || any(schema, "items") || any(schema, "additionalProperties");
-  }
-
-  private static boolean any(JsonNode schema, String part) {
-    return schema.path(part).isObject() && any(schema.path(part));
+  public static boolean any(JSONSchemaProps schema) {
+    return schema.isPresent() && (schema.hasXKubernetesValidations()
+        || schema.properties().values().stream().anyMatch(ObjectRules::any)
+        || any(Subschemas.items(schema)) || any(Subschemas.values(schema)));
   }
 
   /**
@@ -65,56 +61,54 @@ public final class ObjectRules {
   /** Of the rules for one object. */
   private record Findings(List<FieldError> errors, Budget budget) {}
 
-  private void check(String path, JsonNode value, JsonNode old, JsonNode schema, Findings findings) {
-    for (var rule : schema.path(RULES)) {
+  private void check(String path, JsonNode value, JsonNode old, JSONSchemaProps schema, Findings findings) {
+    for (var rule : schema.xKubernetesValidations()) {
       if (findings.budget().isSpent()) {
         return;
       }
       broken(path, value, old, schema, rule, findings.budget()).ifPresent(findings.errors()::add);
     }
     var prefix = path.isEmpty() ? "" : path + ".";
-    var properties = schema.path("properties");
-    var others = schema.path("additionalProperties");
     for (var member : value.properties()) {
       var name = member.getKey();
-      var inner = properties.has(name) ? properties.path(name) : others;
-      if (inner.isObject()) {
-        var place = properties.has(name) ? prefix + name : path + "[" + name + "]";
+      var inner = Subschemas.member(schema, name);
+      if (inner.isPresent()) {
+        var place = schema.properties().containsKey(name) ? prefix + name : path + "[" + name + "]";
         check(place, member.getValue(), old.path(name), inner, findings);
       }
     }
     boolean kept = value.isArray() && Trees.same(value, old);
     for (int i = 0; value.isArray() && i < value.size(); i++) {
       var before = kept ? old.path(i) : counterpart(value.get(i), old, schema);
-      check(path + "[" + i + "]", value.get(i), before, schema.path("items"), findings);
+      check(path + "[" + i + "]", value.get(i), before, Subschemas.items(schema), findings);
     }
   }
 
   /** In a list that has changed, items are the same only if keys say so. */
-  static JsonNode counterpart(JsonNode item, JsonNode old, JsonNode schema) {
-    var keys = schema.path("x-kubernetes-list-map-keys");
+  static JsonNode counterpart(JsonNode item, JsonNode old, JSONSchemaProps schema) {
+    var keys = schema.xKubernetesListMapKeys();
     return keys.isEmpty() ? NOTHING : old.valueStream()
-        .filter(each -> keys.valueStream().allMatch(key -> each.path(key.asText()).equals(item.path(key.asText()))))
+        .filter(each -> keys.stream().allMatch(key -> each.path(key).equals(item.path(key))))
         .findFirst().orElse(NOTHING);
   }
 
   private Optional<FieldError> broken(
-      String path, JsonNode value, JsonNode before, JsonNode schema, JsonNode rule, Budget budget) {
+      String path, JsonNode value, JsonNode before, JSONSchemaProps schema, ValidationRule rule, Budget budget) {
     if (value.isNull()) {
       return Optional.empty(); // only rules of what is around it can judge that
     }
     var old = before.isNull() ? NOTHING : before;
     try {
-      var expression = compiled(rule.path("rule").asText());
-      boolean free = rule.path("optionalOldSelf").asBoolean();
+      var expression = compiled(rule.rule());
+      boolean free = rule.optionalOldSelf().orElse(false);
       // A rule about the value alone is not held against what was there before the rule.
       if (expression.mentions(OLD) ? old.isMissingNode() && !free : Trees.same(value, old)) {
         return Optional.empty();
       }
       var variables = new HashMap<String, Object>();
-      variables.put(SELF, Values.of(value, schema));
+      variables.put(SELF, Values.of(value, schema.json()));
       variables.put(OLD, free ? Optional.of(old).filter(there -> !there.isMissingNode())
-          .map(there -> Values.of(there, schema)) : Values.of(old, schema));
+          .map(there -> Values.of(there, schema.json())) : Values.of(old, schema.json()));
       return expression.holds(variables, budget) ? Optional.empty()
           : Optional.of(error(path, schema, rule, spoken(rule, variables, budget).orElseGet(() -> message(rule))));
     } catch (Budget.Spent spent) {
@@ -129,12 +123,12 @@ public final class ObjectRules {
     return expressions.computeIfAbsent(text, Shared.LANGUAGE::compile);
   }
 
-  private static FieldError error(String path, JsonNode schema, JsonNode rule, String message) {
-    var place = FieldPaths.inError(path, rule.path("fieldPath").asText(), schema);
-    return switch (rule.path("reason").asText()) {
-      case "FieldValueForbidden" -> FieldError.forbidden(place, message);
-      case "FieldValueRequired" -> FieldError.required(place, message);
-      case "FieldValueDuplicate" -> {
+  private static FieldError error(String path, JSONSchemaProps schema, ValidationRule rule, String message) {
+    var place = FieldPaths.inError(path, rule.fieldPath(), schema);
+    return switch (rule.reason()) {
+      case FIELD_VALUE_FORBIDDEN -> FieldError.forbidden(place, message);
+      case FIELD_VALUE_REQUIRED -> FieldError.required(place, message);
+      case FIELD_VALUE_DUPLICATE -> {
         var error = invalid(place, schema, message);
         yield new FieldError(place, "FieldValueDuplicate", error.body().replaceFirst("Invalid", "Duplicate"));
       }
@@ -143,8 +137,8 @@ public final class ObjectRules {
   }
 
   /** What {@code messageExpression} says, if it says anything. */
-  private Optional<String> spoken(JsonNode rule, Map<String, Object> variables, Budget budget) {
-    var text = rule.path("messageExpression").asText();
+  private Optional<String> spoken(ValidationRule rule, Map<String, Object> variables, Budget budget) {
+    var text = rule.messageExpression();
     try {
       return text.isEmpty()
           ? Optional.empty()
@@ -157,13 +151,13 @@ public final class ObjectRules {
     }
   }
 
-  private static String message(JsonNode rule) {
-    var message = rule.path("message").asText();
-    return message.isEmpty() ? "failed rule: " + rule.path("rule").asText().strip() : message;
+  private static String message(ValidationRule rule) {
+    var message = rule.message();
+    return message.isEmpty() ? "failed rule: " + rule.rule().strip() : message;
   }
 
   /** Kubernetes shows the type, as values may be large. */
-  private static FieldError invalid(String path, JsonNode schema, String message) {
-    return FieldError.invalid(path.isEmpty() ? "<nil>" : path, schema.path("type").asText("object"), message);
+  private static FieldError invalid(String path, JSONSchemaProps schema, String message) {
+    return FieldError.invalid(path.isEmpty() ? "<nil>" : path, schema.hasType() ? schema.type() : "object", message);
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.math.LongMath;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Language;
@@ -9,11 +10,14 @@ import dev.keelson.orchestrator.cel.type.Declared;
 import dev.keelson.orchestrator.cel.type.SchemaTypes;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
+import dev.keelson.orchestrator.types.apiextensions.v1.ValidationRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Checks that the rules in a definition's schema can be compiled, and are not too expensive (apiextensions'
@@ -29,7 +33,7 @@ final class RuleDefinitions {
   /** So many rules are named when all together cost too much. */
   private static final int NAMED_MAX = 4;
 
-  private static final String RULES = "x-kubernetes-validations";
+  private static final String RULES = JSONSchemaProps.X_KUBERNETES_VALIDATIONS_FIELD;
   private static final String SELF = "self";
   private static final String OLD = "oldSelf";
 
@@ -50,9 +54,9 @@ final class RuleDefinitions {
    * @param loose the list around it whose items cannot be compared with earlier ones; may be empty
    */
   private record Place(String path, Optional<Long> times, boolean whole, String loose) {
-    Place inner(String step, JsonNode schema, Optional<Long> factor, boolean comparable) {
+    Place inner(String step, JSONSchemaProps schema, Optional<Long> factor, boolean comparable) {
       return new Place(path + step, times.flatMap(own -> factor.map(more -> LongMath.saturatedMultiply(own, more))),
-          schema.path("x-kubernetes-embedded-resource").asBoolean(), comparable || !loose.isEmpty() ? loose : path);
+          schema.xKubernetesEmbeddedResource(), comparable || !loose.isEmpty() ? loose : path);
     }
   }
 
@@ -69,7 +73,7 @@ final class RuleDefinitions {
    * @param stored expressions that the old definition has
    */
   static List<FieldError> errors(
-      String path, JsonNode schema, List<FieldError> found, List<String> stored, Release release) {
+      String path, JSONSchemaProps schema, List<FieldError> found, List<String> stored, Release release) {
     if (!ObjectRules.any(schema)) {
       return List.of();
     }
@@ -79,48 +83,48 @@ final class RuleDefinitions {
     return definitions.errors;
   }
 
-  private void node(Place place, JsonNode schema) {
-    schema.path("properties").properties().forEach(property -> node(place.inner(
-        ".properties[" + property.getKey() + "]", property.getValue(), Optional.of(1L), true), property.getValue()));
-    var values = schema.path("additionalProperties");
-    if (values.isObject()) {
-      node(place.inner(".additionalProperties", values, limit(schema, "maxProperties"), true), values);
+  private void node(Place place, JSONSchemaProps schema) {
+    schema.properties().forEach((name, property) ->
+        node(place.inner(".properties[" + name + "]", property, Optional.of(1L), true), property));
+    var values = Subschemas.values(schema);
+    if (values.isPresent()) {
+      node(place.inner(".additionalProperties", values, limit(schema.maxProperties()), true), values);
     }
-    var items = schema.path("items");
-    if (items.isObject()) {
-      boolean keyed = schema.path("x-kubernetes-list-type").asText().equals("map");
-      node(place.inner(".items", items, limit(schema, "maxItems"), keyed), items);
+    var items = Subschemas.items(schema);
+    if (items.isPresent()) {
+      boolean keyed = schema.xKubernetesListType().orElse("").equals("map");
+      node(place.inner(".items", items, limit(schema.maxItems()), keyed), items);
     }
-    if (!schema.path(RULES).isEmpty()
+    if (!schema.xKubernetesValidations().isEmpty()
         && found.stream().noneMatch(error -> error.path().startsWith(place.path() + "."))) {
       SchemaTypes.of("selfType", schema, place.whole()).ifPresentOrElse(
-          type -> rules(place, schema.path(RULES), type),
+          type -> rules(place, schema.xKubernetesValidations(), type),
           () -> errors.add(new FieldError(place.path() + "." + RULES, "InternalError",
               "Internal error: internal error: failed to construct type information for x-kubernetes-validations rules:"
                   + " unable to convert structural schema to CEL declarations")));
     }
   }
 
-  private static Optional<Long> limit(JsonNode schema, String keyword) {
-    return Optional.of(schema.path(keyword)).filter(JsonNode::isNumber).map(most -> Math.max(0, most.asLong()));
+  private static Optional<Long> limit(OptionalLong most) {
+    return most.isPresent() ? Optional.of(Math.max(0, most.getAsLong())) : Optional.empty();
   }
 
-  private void rules(Place place, JsonNode rules, Declared type) {
+  private void rules(Place place, List<ValidationRule> rules, Declared type) {
     var language = libraries.with(Map.of(SELF, type, OLD, type));
     for (int i = 0; i < rules.size(); i++) {
       var rule = rules.get(i);
       var path = place.path() + "." + RULES + "[" + i + "]";
-      var fitting = rule.path("optionalOldSelf").asBoolean()
+      var fitting = rule.optionalOldSelf().orElse(false)
           ? language.with(Map.of(OLD, type.optional())) : language;
       rule(place, path, rule, fitting, type);
     }
   }
 
-  private void rule(Place place, String path, JsonNode rule, Language language, Declared type) {
-    var outline = outline(path + ".rule", rule, "rule", "bool", language);
+  private void rule(Place place, String path, ValidationRule rule, Language language, Declared type) {
+    var outline = outline(path + ".rule", rule, rule.rule(), "", "bool", language);
     boolean transition = outline.filter(compiled -> compiled.uses(OLD)).isPresent();
-    if (!transition && rule.has("optionalOldSelf")) {
-      errors.add(FieldError.invalid(path + ".optionalOldSelf", rule.path("optionalOldSelf"),
+    if (!transition && rule.optionalOldSelf().isPresent()) {
+      errors.add(FieldError.invalid(path + ".optionalOldSelf", BooleanNode.valueOf(rule.optionalOldSelf().get()),
           "may not be set if oldSelf is not used in rule"));
     }
     if (outline.isEmpty()) {
@@ -129,19 +133,20 @@ final class RuleDefinitions {
     long times = place.times().orElse(SchemaTypes.REQUEST_MAX / (type.least() + 1));
     checkCost(path + ".rule", "estimated rule cost", LongMath.saturatedMultiply(outline.get().cost(type), times));
     if (transition && !place.loose().isEmpty()) {
-      errors.add(FieldError.invalid(path + ".rule", rule.path("rule"),
+      errors.add(FieldError.invalid(path + ".rule", TextNode.valueOf(rule.rule()),
           "oldSelf cannot be used on the uncorrelatable portion of the schema within " + place.loose()));
     }
-    if (!rule.path("messageExpression").asText().isEmpty()) {
-      outline(path + ".messageExpression", rule, "messageExpression", "string", language).ifPresent(message ->
-          checkCost(path + ".messageExpression", "estimated messageExpression cost", message.cost(type)));
+    if (!rule.messageExpression().isEmpty()) {
+      var field = path + ".messageExpression";
+      outline(field, rule, rule.messageExpression(), "messageExpression ", "string", language)
+          .ifPresent(message -> checkCost(field, "estimated messageExpression cost", message.cost(type)));
     }
   }
 
-  private Optional<Outline> outline(String path, JsonNode rule, String field, String type, Language language) {
-    var subject = field.equals("rule") ? "" : field + " ";
+  private Optional<Outline> outline(
+      String path, ValidationRule rule, String expression, String subject, String type, Language language) {
     try {
-      var outline = language.examine(rule.path(field).asText());
+      var outline = language.examine(expression);
       if (outline.type().equals(type)) {
         return Optional.of(outline);
       }

@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.JSONSchemaPropsField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.ValidationRuleField;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.ValidationRule;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.Set;
 
@@ -15,11 +17,11 @@ final class RuleTexts {
 
   private RuleTexts() {}
 
-  static void check(FieldValue rule) {
-    var expression = rule.at("rule").text().strip();
-    var message = rule.at("message");
+  static void check(ValidationRuleField rule) {
+    var expression = rule.rule().text().strip();
+    var message = rule.message();
     if (expression.isEmpty()) {
-      rule.at("rule").required("rule is not specified");
+      rule.rule().required("rule is not specified");
     } else if (isOnlySpace(message)) {
       message.invalid(subject(rule, "message") + "must be non-empty if specified");
     } else if (hasBreaks(message.text().strip())) {
@@ -27,13 +29,13 @@ final class RuleTexts {
     } else if (hasBreaks(expression) && message.blank()) {
       message.required("message must be specified if rule contains line breaks");
     }
-    if (isOnlySpace(rule.at("messageExpression"))) {
-      rule.at("messageExpression").required("messageExpression must be non-empty if specified");
+    if (isOnlySpace(rule.messageExpression())) {
+      rule.messageExpression().required("messageExpression must be non-empty if specified");
     }
-    if (rule.at("reason").present() && !REASONS.contains(rule.at("reason").text())) {
-      rule.at("reason").unsupported(REASONS);
+    if (rule.reason().present() && !REASONS.contains(rule.reason().text())) {
+      rule.reason().unsupported(REASONS);
     }
-    fieldPath(rule.at("fieldPath"));
+    fieldPath(rule.fieldPath());
   }
 
   private static void fieldPath(FieldValue path) {
@@ -47,10 +49,10 @@ final class RuleTexts {
   }
 
   /** Checks that {@code fieldPath} names a field of the schema that has the rule. */
-  static void checkTarget(FieldValue rule, FieldValue schema) {
-    var path = rule.at("fieldPath");
+  static void checkTarget(ValidationRuleField rule, JSONSchemaPropsField schema) {
+    var path = rule.fieldPath();
     try {
-      var _ = FieldPaths.resolve(path.text(), schema.node(), true);
+      var _ = FieldPaths.resolve(path.text(), schema.view(), true);
     } catch (InvalidValue _) {
       path.invalid(subject(path, "fieldPath") + "must be a valid path");
     }
@@ -69,23 +71,20 @@ final class RuleTexts {
   }
 
   /** Kubernetes shows the whole rule: as JSON since 1.34, and before that as Go prints it. */
-  static FieldError invalid(String path, JsonNode rule, String detail, Release release) {
+  static FieldError invalid(String path, ValidationRule rule, String detail, Release release) {
     if (release.atLeast(Release.V1_34)) {
-      return FieldError.invalid(path, rule, detail);
+      return FieldError.invalid(path, rule.json(), detail);
     }
-    var printed = "Rule:" + text(rule, "rule") + ", Message:" + text(rule, "message")
-        + ", MessageExpression:" + text(rule, "messageExpression")
-        + ", Reason:" + pointer(rule, "reason", "apiextensions.FieldValueErrorReason")
-        + ", FieldPath:" + text(rule, "fieldPath") + ", OptionalOldSelf:" + pointer(rule, "optionalOldSelf", "bool");
+    var printed = "Rule:" + quoted(rule.rule()) + ", Message:" + quoted(rule.message())
+        + ", MessageExpression:" + quoted(rule.messageExpression())
+        + ", Reason:(*apiextensions.FieldValueErrorReason)(" + (rule.hasReason() ? rule.reasonText() : "nil")
+        + "), FieldPath:" + quoted(rule.fieldPath())
+        + ", OptionalOldSelf:(*bool)(" + rule.optionalOldSelf().map(Object::toString).orElse("nil") + ")";
     return new FieldError(path, "FieldValueInvalid",
         "Invalid value: apiextensions.ValidationRule{" + printed + "}: " + detail);
   }
 
-  private static String text(JsonNode rule, String field) {
-    return TextNode.valueOf(rule.path(field).asText("")).toString();
-  }
-
-  private static String pointer(JsonNode rule, String field, String type) {
-    return "(*" + type + ")(" + (rule.hasNonNull(field) ? rule.path(field).asText() : "nil") + ")";
+  private static String quoted(String text) {
+    return TextNode.valueOf(text).toString();
   }
 }

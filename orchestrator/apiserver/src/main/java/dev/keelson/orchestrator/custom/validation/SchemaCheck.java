@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,12 +12,11 @@ import java.util.List;
 
 /** Validates values against one schema. Immutable except for cached patterns; any thread. */
 public final class SchemaCheck {
-  private final JsonNode schema;
+  private final JSONSchemaProps schema;
   private final Texts texts;
   private final Release release;
 
-  /** @param schema JSONSchemaProps */
-  public SchemaCheck(JsonNode schema, Release release) {
+  public SchemaCheck(JSONSchemaProps schema, Release release) {
     this.release = release;
     this.texts = new Texts(release);
     this.schema = schema;
@@ -42,8 +42,8 @@ public final class SchemaCheck {
   }
 
   /** Checks list types and embedded resources. Their errors name the key of a map in brackets, unlike the others. */
-  private void extensions(String path, JsonNode value, JsonNode old, JsonNode schema, List<FieldError> errors) {
-    if (!value.isContainerNode() || !schema.isObject() || errors.size() >= FieldError.REPORTED_MAX
+  private void extensions(String path, JsonNode value, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
+    if (!value.isContainerNode() || !schema.isPresent() || errors.size() >= FieldError.REPORTED_MAX
         || Trees.same(value, old)) {
       return;
     }
@@ -52,33 +52,33 @@ public final class SchemaCheck {
       Doubles.check(path, value, schema, errors);
       for (int i = 0; i < value.size(); i++) {
         var before = ObjectRules.counterpart(value.get(i), old, schema);
-        extensions(path + "[" + i + "]", value.get(i), before, schema.path("items"), errors);
+        extensions(path + "[" + i + "]", value.get(i), before, Subschemas.items(schema), errors);
       }
-    } else if (schema.path("x-kubernetes-embedded-resource").asBoolean()) {
+    } else if (schema.xKubernetesEmbeddedResource()) {
       Embedded.check(prefix, value, errors, release);
     }
     value.forEachEntry((name, member) -> {
-      var property = schema.path("properties").path(name);
-      extensions(property.isObject() ? prefix + name : path + "[" + name + "]", member, old.path(name),
-          property.isObject() ? property : schema.path("additionalProperties"), errors);
+      var property = schema.properties().getOrZero(name);
+      extensions(property.isPresent() ? prefix + name : path + "[" + name + "]", member, old.path(name),
+          property.isPresent() ? property : Subschemas.values(schema), errors);
     });
   }
 
   /** Of an alternative, which is tried on the whole value. */
-  private List<FieldError> errors(String path, JsonNode value, JsonNode schema) {
+  private List<FieldError> errors(String path, JsonNode value, JSONSchemaProps schema) {
     return errors(path, value, MissingNode.getInstance(), schema);
   }
 
-  private List<FieldError> errors(String path, JsonNode value, JsonNode old, JsonNode schema) {
+  private List<FieldError> errors(String path, JsonNode value, JsonNode old, JSONSchemaProps schema) {
     var errors = new ArrayList<FieldError>();
     if (Trees.same(value, old)) {
       return errors;
     }
-    if (!value.isNull() || !schema.path("nullable").asBoolean()) {
+    if (!value.isNull() || !schema.nullable()) {
       Types.mismatch(path, value, schema).ifPresent(errors::add);
     }
-    if (schema.has("enum") && schema.path("enum").valueStream().noneMatch(allowed -> Types.same(allowed, value))) {
-      errors.add(Wording.notSupported(path, value, schema.path("enum")));
+    if (schema.hasEnum() && schema.enumValue().stream().noneMatch(allowed -> Types.same(allowed, value))) {
+      errors.add(Wording.notSupported(path, value, schema.enumValue()));
     }
     switch (value.getNodeType()) {
       case STRING -> texts.check(path, value.textValue(), schema, errors);
@@ -93,40 +93,38 @@ public final class SchemaCheck {
     return errors;
   }
 
-  private void members(String path, JsonNode object, JsonNode old, JsonNode schema, List<FieldError> errors) {
+  private void members(String path, JsonNode object, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
     Sizes.members(path, object.size(), schema, errors);
     var prefix = path.isEmpty() ? "" : path + ".";
-    for (var name : schema.path("required")) {
-      if (!object.has(name.asText())) {
-        errors.add(FieldError.required(prefix + name.asText(), ""));
+    for (var name : schema.required()) {
+      if (!object.has(name)) {
+        errors.add(FieldError.required(prefix + name, ""));
       }
     }
-    var properties = schema.path("properties");
-    var others = schema.path("additionalProperties");
     for (var member : object.properties()) {
       var name = member.getKey();
-      var inner = properties.has(name) ? properties.path(name) : others;
-      if (inner.isObject() && errors.size() < FieldError.REPORTED_MAX) {
+      var inner = Subschemas.member(schema, name);
+      if (inner.isPresent() && errors.size() < FieldError.REPORTED_MAX) {
         errors.addAll(errors(prefix + name, member.getValue(), old.path(name), inner));
       }
     }
   }
 
-  private void items(String path, JsonNode list, JsonNode old, JsonNode schema, List<FieldError> errors) {
+  private void items(String path, JsonNode list, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
     Sizes.items(path, list.size(), schema, errors);
-    var inner = schema.path("items");
-    for (int i = 0; inner.isObject() && i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
+    var inner = Subschemas.items(schema);
+    for (int i = 0; inner.isPresent() && i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var before = ObjectRules.counterpart(list.get(i), old, schema);
       errors.addAll(errors(path + "[" + i + "]", list.get(i), before, inner));
     }
   }
 
-  private void alternatives(String path, JsonNode value, JsonNode schema, List<FieldError> errors) {
-    if (schema.has("anyOf")) {
-      anyOf(path, value, schema.path("anyOf"), errors);
+  private void alternatives(String path, JsonNode value, JSONSchemaProps schema, List<FieldError> errors) {
+    if (schema.hasAnyOf()) {
+      anyOf(path, value, schema.anyOf(), errors);
     }
-    if (schema.has("oneOf")) {
-      var tried = schema.path("oneOf").valueStream().map(each -> errors(path, value, each)).toList();
+    if (schema.hasOneOf()) {
+      var tried = schema.oneOf().stream().map(each -> errors(path, value, each)).toList();
       long valid = tried.stream().filter(List::isEmpty).count();
       if (valid != 1) {
         errors.add(Wording.whole(path, "must validate one and only one schema (oneOf). "
@@ -136,19 +134,19 @@ public final class SchemaCheck {
         errors.addAll(closest(tried));
       }
     }
-    if (schema.has("allOf")) {
-      var wrong = schema.path("allOf").valueStream().flatMap(each -> errors(path, value, each).stream()).toList();
+    if (schema.hasAllOf()) {
+      var wrong = schema.allOf().stream().flatMap(each -> errors(path, value, each).stream()).toList();
       if (!wrong.isEmpty()) {
         errors.add(Wording.whole(path, "must validate all the schemas (allOf)"));
         errors.addAll(wrong);
       }
     }
-    if (schema.has("not") && errors(path, value, schema.path("not")).isEmpty()) {
+    if (schema.hasNot() && errors(path, value, schema.not()).isEmpty()) {
       errors.add(Wording.whole(path, "must not validate the schema (not)"));
     }
   }
 
-  private void anyOf(String path, JsonNode value, JsonNode schemas, List<FieldError> errors) {
+  private void anyOf(String path, JsonNode value, List<JSONSchemaProps> schemas, List<FieldError> errors) {
     var tried = new ArrayList<List<FieldError>>();
     for (var schema : schemas) {
       tried.add(errors(path, value, schema));

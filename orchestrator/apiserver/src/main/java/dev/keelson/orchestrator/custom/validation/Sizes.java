@@ -1,29 +1,30 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Checks the number of items and properties. */
 final class Sizes {
   private Sizes() {}
 
-  static void items(String path, int size, JsonNode schema, List<FieldError> errors) {
-    check(path, size, schema, "Items", "items", errors);
+  static void items(String path, int size, JSONSchemaProps schema, List<FieldError> errors) {
+    check(path, size, schema.minItems(), schema.maxItems(), "items", errors);
   }
 
-  static void members(String path, int size, JsonNode schema, List<FieldError> errors) {
-    check(path, size, schema, "Properties", "properties", errors);
+  static void members(String path, int size, JSONSchemaProps schema, List<FieldError> errors) {
+    check(path, size, schema.minProperties(), schema.maxProperties(), "properties", errors);
   }
 
   private static void check(
-      String path, int size, JsonNode schema, String keyword, String noun, List<FieldError> errors) {
-    long most = schema.path("max" + keyword).asLong(Integer.MAX_VALUE);
+      String path, int size, OptionalLong min, OptionalLong max, String noun, List<FieldError> errors) {
+    long most = max.orElse(Integer.MAX_VALUE);
     if (size > most) {
       errors.add(FieldError.tooMany(path, size, (int) most));
     }
-    long least = schema.path("min" + keyword).asLong(0);
+    long least = min.orElse(0);
     if (size < least) {
       errors.add(Wording.invalid(path, IntNode.valueOf(size), "should have at least " + least + " " + noun));
     }

@@ -1,7 +1,10 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.JSONSchemaPropsField;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,41 +14,60 @@ public final class Subschemas {
   private Subschemas() {}
 
   /** Removes from a CustomResourceDefinition each {@code items} that is neither a schema nor a list. */
-  public static void dropIgnoredItems(ObjectNode definition) {
-    FieldValue.of(definition, new ArrayList<>()).at("spec", "versions").items().stream()
-        .flatMap(version -> all(version.at("schema", "openAPIV3Schema"))).map(FieldValue::node)
-        .filter(schema -> schema.path("items").isValueNode()).forEach(schema -> ((ObjectNode) schema).remove("items"));
+  public static void dropIgnoredItems(CustomResourceDefinition definition) {
+    CustomResourceDefinitionField.of(FieldValue.of(definition.json(), new ArrayList<>())).spec().versions().stream()
+        .flatMap(version -> all(version.schema().openAPIV3Schema())).map(JSONSchemaPropsField::view)
+        .filter(schema -> schema.items().isValueNode()).forEach(JSONSchemaProps::removeItems);
+  }
+
+  /** The schema of a list's items. Absent if {@code items} is itself a list. */
+  public static JSONSchemaProps items(JSONSchemaProps schema) {
+    return JSONSchemaProps.of(schema.items());
+  }
+
+  static JSONSchemaPropsField items(JSONSchemaPropsField schema) {
+    return JSONSchemaPropsField.of(schema.itemsField());
+  }
+
+  /** The schema of a map's values. Absent if {@code additionalProperties} is a boolean. */
+  public static JSONSchemaProps values(JSONSchemaProps schema) {
+    return JSONSchemaProps.of(schema.additionalProperties());
+  }
+
+  /** The schema of the property with this name, or else that of the values. */
+  static JSONSchemaProps member(JSONSchemaProps schema, String name) {
+    return schema.properties().find(name).orElseGet(() -> values(schema));
   }
 
   /** Those that constrain the same value as the schema itself. */
-  static List<FieldValue> combined(FieldValue schema) {
-    var found = new ArrayList<FieldValue>();
-    List.of("allOf", "anyOf", "oneOf").forEach(keyword -> found.addAll(schema.at(keyword).items()));
-    if (schema.at("not").present()) {
-      found.add(schema.at("not"));
+  static List<JSONSchemaPropsField> combined(JSONSchemaPropsField schema) {
+    var found = new ArrayList<JSONSchemaPropsField>();
+    List.of(schema.allOf(), schema.anyOf(), schema.oneOf()).forEach(list -> list.forEach(found::add));
+    if (schema.not().present()) {
+      found.add(schema.not());
     }
     return found;
   }
 
   /** The direct ones, except for {@code properties}. */
-  static List<FieldValue> unnamed(FieldValue schema) {
+  static List<JSONSchemaPropsField> unnamed(JSONSchemaPropsField schema) {
     var found = combined(schema);
-    found.add(schema.at("additionalProperties"));
-    found.add(schema.at("items"));
-    found.addAll(schema.at("items").items());
-    schema.at("definitions").entries().forEach(found::add);
-    schema.at("dependencies").entries().forEach(found::add);
+    found.add(JSONSchemaPropsField.of(schema.additionalProperties()));
+    found.add(items(schema));
+    schema.itemsField().items().forEach(item -> found.add(JSONSchemaPropsField.of(item)));
+    schema.definitions().forEach(found::add);
+    schema.dependencies().entries().map(JSONSchemaPropsField::of).forEach(found::add);
     found.removeIf(inner -> !inner.node().isObject());
     return found;
   }
 
   /** The schema and those within it at any depth, outer ones first. */
-  static Stream<FieldValue> all(FieldValue schema) {
+  static Stream<JSONSchemaPropsField> all(JSONSchemaPropsField schema) {
     var found = new ArrayList<>(List.of(schema));
     for (int i = 0; i < found.size(); i++) {
       var outer = found.get(i);
       found.addAll(unnamed(outer));
-      outer.at("properties").entries().forEach(found::add);
+      outer.properties().forEach(found::add);
     }
     return found.stream();
   }

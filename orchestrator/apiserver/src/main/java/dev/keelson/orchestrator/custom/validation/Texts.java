@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.keelson.orchestrator.cel.Patterns;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,21 +24,21 @@ final class Texts {
     this.release = release;
   }
 
-  void check(String path, String text, JsonNode schema, List<FieldError> errors) {
+  void check(String path, String text, JSONSchemaProps schema, List<FieldError> errors) {
     int length = text.codePointCount(0, text.length());
-    long most = schema.path("maxLength").asLong(Integer.MAX_VALUE);
+    long most = schema.maxLength().orElse(Integer.MAX_VALUE);
     if (length > most) {
       errors.add(FieldError.tooLong(path, (int) most));
     }
-    long least = schema.path("minLength").asLong(0);
+    long least = schema.minLength().orElse(0);
     if (length < least) {
       errors.add(Wording.invalid(path, TextNode.valueOf(text), "should be at least " + least + " chars long"));
     }
-    var pattern = schema.path("pattern").asText();
+    var pattern = schema.pattern();
     if (!pattern.isEmpty() && !matches(pattern, text)) {
       errors.add(Wording.invalid(path, TextNode.valueOf(text), "should match '" + pattern + "'"));
     }
-    var format = schema.path("format").asText();
+    var format = schema.format();
     if (!Formats.accepts(format, text, release)) {
       errors.add(Wording.type(path, text, format));
     }

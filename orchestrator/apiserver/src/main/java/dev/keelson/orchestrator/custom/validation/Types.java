@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.Optional;
 
 /** Determines the JSON schema type of a value. */
@@ -11,10 +12,8 @@ final class Types {
 
   private Types() {}
 
-  static Optional<FieldError> mismatch(String path, JsonNode value, JsonNode schema) {
-    var wanted = schema.path("x-kubernetes-int-or-string").asBoolean()
-        ? "integer,string"
-        : schema.path("type").asText();
+  static Optional<FieldError> mismatch(String path, JsonNode value, JSONSchemaProps schema) {
+    var wanted = schema.xKubernetesIntOrString() ? "integer,string" : schema.type();
     var type = of(value);
     boolean fits = wanted.isEmpty() || wanted.equals(type)
         || (wanted.equals("number") && type.equals("integer"))

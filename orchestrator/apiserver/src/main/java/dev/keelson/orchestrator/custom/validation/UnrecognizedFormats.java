@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.custom.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,16 +18,16 @@ public final class UnrecognizedFormats {
   private UnrecognizedFormats() {}
 
   /** Each once, and only those that the old definition, which may be missing, does not have. */
-  public static List<String> warnings(JsonNode definition, JsonNode old, Release release) {
+  public static List<String> warnings(
+      CustomResourceDefinition definition, CustomResourceDefinition old, Release release) {
     var formats = in(definition, release);
     formats.removeAll(in(old, release));
     return formats.stream().map(format -> "unrecognized format " + GoQuote.quote(format)).toList();
   }
 
-  private static Set<String> in(JsonNode definition, Release release) {
+  private static Set<String> in(CustomResourceDefinition definition, Release release) {
     var found = new LinkedHashSet<String>();
-    definition.path("spec").path("versions")
-        .forEach(version -> collect(version.path("schema").path("openAPIV3Schema"), found, release));
+    definition.spec().versions().forEach(version -> collect(version.schema().openAPIV3Schema(), found, release));
     return found;
   }
 
@@ -42,15 +43,16 @@ public final class UnrecognizedFormats {
     };
   }
 
-  private static void collect(JsonNode schema, Set<String> found, Release release) {
-    if (!schema.isObject()) {
+  private static void collect(JSONSchemaProps schema, Set<String> found, Release release) {
+    if (!schema.isPresent()) {
       return;
     }
-    var format = schema.path("format").asText();
-    if (!format.isEmpty() && !isKnown(format, schema.path("type").asText(), release)) {
+    var format = schema.format();
+    if (!format.isEmpty() && !isKnown(format, schema.type(), release)) {
       found.add(format);
     }
-    schema.path("properties").forEach(inner -> collect(inner, found, release));
-    List.of("items", "additionalProperties").forEach(inner -> collect(schema.path(inner), found, release));
+    schema.properties().values().forEach(inner -> collect(inner, found, release));
+    collect(Subschemas.items(schema), found, release);
+    collect(Subschemas.values(schema), found, release);
   }
 }

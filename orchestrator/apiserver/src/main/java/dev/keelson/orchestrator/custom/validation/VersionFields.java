@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.custom.validation;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionVersionField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.JSONSchemaPropsField;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.HashSet;
 import java.util.List;
@@ -17,21 +19,23 @@ final class VersionFields {
 
   private VersionFields() {}
 
-  static void scale(FieldValue version) {
-    var scale = version.at("subresources", "scale");
+  static void scale(CustomResourceDefinitionVersionField version) {
+    var scale = version.subresources().scale();
     if (!scale.present()) {
       return;
     }
-    for (var part : List.of("spec", "status")) {
-      var path = scale.at(part + "ReplicasPath");
-      if (isPath(path) && !path.text().startsWith("." + part + ".")) {
-        path.invalid("should be a json path under ." + part);
-      }
-    }
-    var selector = scale.at("labelSelectorPath");
+    pathUnder(".spec", scale.specReplicasPath());
+    pathUnder(".status", scale.statusReplicasPath());
+    var selector = scale.labelSelectorPath();
     if (!selector.blank() && isPath(selector)
         && !selector.text().startsWith(".spec.") && !selector.text().startsWith(".status.")) {
       selector.invalid("should be a json path under either .spec or .status");
+    }
+  }
+
+  private static void pathUnder(String parent, FieldValue path) {
+    if (isPath(path) && !path.text().startsWith(parent + ".")) {
+      path.invalid("should be a json path under " + parent);
     }
   }
 
@@ -45,19 +49,19 @@ final class VersionFields {
     return path.text().startsWith(".");
   }
 
-  static void columns(FieldValue version) {
-    for (var column : version.at("additionalPrinterColumns").items()) {
-      Values.requiredText(column.at("name"));
-      var type = column.at("type");
+  static void columns(CustomResourceDefinitionVersionField version) {
+    for (var column : version.additionalPrinterColumns()) {
+      Values.requiredText(column.name());
+      var type = column.type();
       if (type.blank()) {
         type.required(oneOf(COLUMN_TYPES));
       } else if (!COLUMN_TYPES.contains(type.text())) {
         type.invalid(oneOf(COLUMN_TYPES));
       }
-      if (!column.at("format").blank() && !COLUMN_FORMATS.contains(column.at("format").text())) {
-        column.at("format").invalid(oneOf(COLUMN_FORMATS));
+      if (!column.format().blank() && !COLUMN_FORMATS.contains(column.format().text())) {
+        column.format().invalid(oneOf(COLUMN_FORMATS));
       }
-      isPath(column.at("JSONPath").with(column.at("jsonPath").node()));
+      isPath(column.misspelled("JSONPath").with(column.jsonPath().node()));
     }
   }
 
@@ -65,9 +69,9 @@ final class VersionFields {
     return "must be one of " + String.join(",", values);
   }
 
-  static void selectable(FieldValue version) {
-    var fields = version.at("selectableFields");
-    var schema = version.at("schema", "openAPIV3Schema");
+  static void selectable(CustomResourceDefinitionVersionField version) {
+    var fields = version.selectableFields();
+    var schema = version.schema().openAPIV3Schema();
     if (fields.blank()) {
       return;
     }
@@ -78,8 +82,8 @@ final class VersionFields {
     }
     Keywords.supported(schema);
     var seen = new HashSet<String>();
-    for (var field : fields.items()) {
-      var path = field.at("jsonPath");
+    for (var field : fields) {
+      var path = field.jsonPath();
       if (isSelectable(path, schema) && !seen.add(path.text())) {
         path.duplicate();
       }
@@ -90,13 +94,13 @@ final class VersionFields {
   }
 
   /** Returns whether the field exists; whatever is wrong with it is reported. */
-  private static boolean isSelectable(FieldValue path, FieldValue schema) {
+  private static boolean isSelectable(FieldValue path, JSONSchemaPropsField schema) {
     if (path.blank()) {
       path.required("");
       return false;
     }
     try {
-      var type = FieldPaths.resolve(path.text(), schema.node(), false).path("type").asText();
+      var type = FieldPaths.resolve(path.text(), schema.view(), false).type();
       if ((path.text() + ".").startsWith(".metadata.")) {
         path.invalid("must not point to fields in metadata");
       }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.custom.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.status.FieldError;
+import java.util.List;
 import java.util.regex.Matcher;
 
 /** Error messages as kube-openapi writes them. */
@@ -25,8 +26,8 @@ final class Wording {
     return FieldError.invalid(NOWHERE, "", '"' + path + "\" " + rule);
   }
 
-  static FieldError notSupported(String path, JsonNode value, JsonNode allowed) {
-    var choices = allowed.valueStream().map(Wording::plain).toList();
+  static FieldError notSupported(String path, JsonNode value, List<JsonNode> allowed) {
+    var choices = allowed.stream().map(Wording::plain).toList();
     var error = FieldError.notSupported(path, plain(value), choices);
     return value.isTextual() ? error : new FieldError(path, error.reason(),
         error.body().replaceFirst("\"[^\"]*\"", Matcher.quoteReplacement(value.toString())));

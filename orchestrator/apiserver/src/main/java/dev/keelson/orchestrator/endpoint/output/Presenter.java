@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.table.Partial;
 import dev.keelson.orchestrator.table.Tables;
 import dev.keelson.orchestrator.table.Tables.Include;
+import dev.keelson.orchestrator.types.meta.v1.ListMeta;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -136,16 +137,14 @@ public final class Presenter {
 
   /** The metadata of a table with a single object. */
   private static ObjectNode version(ObjectNode object) {
-    return object.objectNode().put("resourceVersion", Metadata.resourceVersion(object));
+    return ListMeta.empty().setResourceVersion(Metadata.resourceVersion(object)).tree();
   }
 
   public static ObjectNode metadata(Listing listing) {
-    var metadata = JsonNodeFactory.instance.objectNode().put("resourceVersion", String.valueOf(listing.revision()));
-    if (!listing.continueToken().isEmpty()) {
-      metadata.put("continue", listing.continueToken());
-    }
-    listing.remaining().ifPresent(remaining -> metadata.put("remainingItemCount", remaining));
-    return metadata;
+    var metadata = ListMeta.empty().setResourceVersion(String.valueOf(listing.revision()))
+        .setContinue(listing.continueToken()).omitEmpty();
+    listing.remaining().ifPresent(metadata::setRemainingItemCount);
+    return metadata.tree();
   }
 
   private static void stream(ApiCall call, Served served, Acceptance acceptance, Listing listing) {

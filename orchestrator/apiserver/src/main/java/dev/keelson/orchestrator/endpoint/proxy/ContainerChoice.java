@@ -1,44 +1,40 @@
 package dev.keelson.orchestrator.endpoint.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusals;
-import java.util.ArrayList;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Chooses the container of a pod for logs, exec and attach (registry/core/pod's LogLocation and streamLocation). */
 final class ContainerChoice {
-  private static final List<String> KINDS = List.of("containers", "initContainers", "ephemeralContainers");
-
   private ContainerChoice() {}
 
   /** @param asked may be empty */
-  static String of(ObjectNode pod, String asked) {
-    var spec = pod.path("spec");
+  static String of(Pod pod, String asked) {
+    var spec = pod.spec();
     if (!asked.isEmpty()) {
-      if (KINDS.stream().noneMatch(kind -> names(spec.path(kind)).contains(asked))) {
-        throw Refusals.badRequest("container " + asked + " is not valid for pod " + Metadata.name(pod));
+      if (Stream.of(spec.containers(), spec.initContainers(), spec.ephemeralContainers())
+          .allMatch(containers -> containers.find(asked).isEmpty())) {
+        throw Refusals.badRequest("container " + asked + " is not valid for pod " + pod.name());
       }
       return asked;
     }
-    var usual = names(spec.path("containers"));
+    var usual = names(spec.containers());
     if (usual.size() == 1) {
       return usual.getFirst();
     }
-    var text = new StringBuilder("a container name must be specified for pod ").append(Metadata.name(pod));
+    var text = new StringBuilder("a container name must be specified for pod ").append(pod.name());
     text.append(", choose one of: ").append(list(usual));
-    var first = names(spec.path("initContainers"));
+    var first = names(spec.initContainers());
     if (!first.isEmpty()) {
       text.append(" or one of the init containers: ").append(list(first));
     }
     throw Refusals.badRequest(text.toString());
   }
 
-  private static List<String> names(JsonNode containers) {
-    var names = new ArrayList<String>();
-    containers.forEach(container -> names.add(container.path("name").asText()));
-    return names;
+  private static List<String> names(List<Container> containers) {
+    return containers.stream().map(Container::name).toList();
   }
 
   private static String list(List<String> names) {

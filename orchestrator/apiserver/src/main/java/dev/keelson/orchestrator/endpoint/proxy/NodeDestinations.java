@@ -1,12 +1,13 @@
 package dev.keelson.orchestrator.endpoint.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.relay.Backend;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.relay.Destination;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
 import java.util.List;
 
 /** Finds the addresses of the nodes' agents (kubelet's NodeConnectionInfoGetter). Some nodes have none. */
@@ -31,7 +32,7 @@ public final class NodeDestinations {
   /** The destination of a user's proxy request. Any process may listen on other ports, so they count as pods. */
   Destination proxied(ProxyName node, String target) {
     var object = find(node.name());
-    var status = object.path("status");
+    var status = object.status();
     var backend = node.port().isEmpty() || number(node.port()) == agentPort(status)
         ? agent(node.name(), object, Role.PROXIED_AGENT)
         : new Backend(Role.POD, node.secure(), address(status), number(node.port()));
@@ -45,35 +46,35 @@ public final class NodeDestinations {
     return Integer.parseInt(port);
   }
 
-  private JsonNode find(String node) {
-    return lookup.sure("", "nodes", "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
+  private Node find(String node) {
+    return lookup.sure(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
   }
 
   /** Negative if the agent does not listen. */
-  private static int agentPort(JsonNode status) {
-    int port = status.path("daemonEndpoints").path("kubeletEndpoint").path("Port").asInt(0);
+  private static int agentPort(NodeStatus status) {
+    int port = status.daemonEndpoints().kubeletEndpoint().port();
     return port == 0 ? KUBELET_PORT : port;
   }
 
-  private Backend agent(String node, JsonNode object, Role role) {
-    var status = object.path("status");
+  private Backend agent(String node, Node object, Role role) {
+    var status = object.status();
     int port = agentPort(status);
     if (port < 0) {
       throw Refusals.unavailable("the agent of node \"" + node + "\" does not listen on a port,"
           + " so logs, exec and port-forward are unavailable");
     }
-    var verifiable = object.at("/metadata/annotations").path(NodeCredentials.VERIFIABLE).asText().equals("true");
+    var verifiable = object.annotation(NodeCredentials.VERIFIABLE).equals("true");
     return new Backend(role, true, address(status), port, verifiable);
   }
 
-  private String address(JsonNode status) {
+  private String address(NodeStatus status) {
     for (var type : addressTypes) {
-      for (var address : status.path("addresses")) {
-        if (address.path("type").asText().equals(type)) {
-          return address.path("address").asText();
+      for (var address : status.addresses()) {
+        if (address.type().equals(type)) {
+          return address.address();
         }
       }
     }
-    throw Refusals.internal("no preferred addresses found; known addresses: " + status.path("addresses"));
+    throw Refusals.internal("no preferred addresses found; known addresses: " + status.addresses().json());
   }
 }

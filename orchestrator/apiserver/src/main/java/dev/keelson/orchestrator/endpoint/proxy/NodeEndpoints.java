@@ -1,11 +1,10 @@
 package dev.keelson.orchestrator.endpoint.proxy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -36,14 +35,14 @@ public final class NodeEndpoints {
   public void log(ApiCall call, Served served) {
     var pod = pod(call, served);
     var container = ContainerChoice.of(pod, call.query().text("container"));
-    if (node(pod).isEmpty()) {
+    if (pod.spec().nodeName().isEmpty()) {
       call.replyBytes(200, "text/plain", new byte[0]);
       return;
     }
     var query = new StringJoiner("&", "?", "").setEmptyValue("");
     LOG_OPTIONS.stream().filter(call.query()::has)
         .forEach(option -> query.add(option + "=" + encoded(call.query().text(option))));
-    relay.stream(call, nodes.of(node(pod), path("containerLogs", pod) + "/" + container + query));
+    relay.stream(call, nodes.of(pod.spec().nodeName(), path("containerLogs", pod) + "/" + container + query));
   }
 
   public void exec(ApiCall call, Served served) {
@@ -82,23 +81,19 @@ public final class NodeEndpoints {
     relay.pass(call, nodes.proxied(ProxyName.parse(call.target().name()), ProxyTarget.of(call)));
   }
 
-  private static ObjectNode pod(ApiCall call, Served served) {
-    return served.find(call.target().namespace(), call.target().name());
+  private static Pod pod(ApiCall call, Served served) {
+    return Pod.of(served.find(call.target().namespace(), call.target().name()));
   }
 
-  private static String node(ObjectNode pod) {
-    return pod.path("spec").path("nodeName").asText("");
-  }
-
-  private static String host(ObjectNode pod) {
-    if (node(pod).isEmpty()) {
-      throw Refusals.badRequest("pod " + Metadata.name(pod) + " does not have a host assigned");
+  private static String host(Pod pod) {
+    if (pod.spec().nodeName().isEmpty()) {
+      throw Refusals.badRequest("pod " + pod.name() + " does not have a host assigned");
     }
-    return node(pod);
+    return pod.spec().nodeName();
   }
 
-  private static String path(String what, ObjectNode pod) {
-    return "/" + what + "/" + Metadata.namespace(pod) + "/" + Metadata.name(pod);
+  private static String path(String what, Pod pod) {
+    return "/" + what + "/" + pod.namespace() + "/" + pod.name();
   }
 
   private static String encoded(String text) {

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.endpoint.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
@@ -10,6 +9,13 @@ import dev.keelson.orchestrator.relay.Destination;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import java.util.List;
 import java.util.Optional;
 
 /** The proxies of pods and services: this server connects to the pod itself. */
@@ -26,32 +32,32 @@ public final class ProxyEndpoints {
 
   public void pod(ApiCall call, Served served) {
     var name = ProxyName.parse(call.target().name());
-    var pod = served.find(call.target().namespace(), name.name());
-    var address = pod.path("status").path("podIP").asText("");
+    var pod = Pod.of(served.find(call.target().namespace(), name.name()));
+    var address = pod.status().podIP();
     if (address.isEmpty()) {
       throw Refusals.badRequest("address not allowed");
     }
-    int port = name.port().isEmpty() ? firstPort(pod.path("spec")) : number(name.port(), pod.path("spec"));
+    int port = name.port().isEmpty() ? firstPort(pod.spec()) : number(name.port(), pod.spec());
     relay.pass(call, new Destination(new Backend(Role.POD, name.secure(), address, port), ProxyTarget.of(call)));
   }
 
-  private static int firstPort(JsonNode spec) {
-    for (var container : spec.path("containers")) {
-      if (!container.path("ports").isEmpty()) {
-        return container.path("ports").path(0).path("containerPort").asInt();
+  private static int firstPort(PodSpec spec) {
+    for (var container : spec.containers()) {
+      if (!container.ports().isEmpty()) {
+        return container.ports().getFirst().containerPort();
       }
     }
     return HTTP_PORT;
   }
 
-  private static int number(String port, JsonNode spec) {
+  private static int number(String port, PodSpec spec) {
     if (port.matches("\\d{1,5}")) {
       return Integer.parseInt(port);
     }
-    for (var container : spec.path("containers")) {
-      for (var each : container.path("ports")) {
-        if (each.path("name").asText().equals(port)) {
-          return each.path("containerPort").asInt();
+    for (var container : spec.containers()) {
+      for (var each : container.ports()) {
+        if (each.name().equals(port)) {
+          return each.containerPort();
         }
       }
     }
@@ -60,16 +66,16 @@ public final class ProxyEndpoints {
 
   public void service(ApiCall call, Served served) {
     var name = ProxyName.parse(call.target().name());
-    var service = served.find(call.target().namespace(), name.name());
-    var port = portName(name.port(), service.path("spec").path("ports"));
-    var endpoints = lookup.sure("", "endpoints", call.target().namespace(), name.name())
+    var service = Service.of(served.find(call.target().namespace(), name.name()));
+    var port = portName(name.port(), service.spec().ports());
+    var endpoints = lookup.sure(Endpoints.TYPE, call.target().namespace(), name.name())
         .orElseThrow(() -> none(name.name()));
-    for (var subset : endpoints.path("subsets")) {
-      var address = firstPod(subset.path("addresses"), call.target().namespace());
-      for (var each : subset.path("ports")) {
-        if (each.path("name").asText("").equals(port) && address.isPresent()) {
+    for (var subset : endpoints.subsets()) {
+      var address = firstPod(subset.addresses(), call.target().namespace());
+      for (var each : subset.ports()) {
+        if (each.name().equals(port) && address.isPresent()) {
           relay.pass(call, new Destination(
-              new Backend(Role.POD, name.secure(), address.get(), each.path("port").asInt()), ProxyTarget.of(call)));
+              new Backend(Role.POD, name.secure(), address.get(), each.port()), ProxyTarget.of(call)));
           return;
         }
       }
@@ -81,29 +87,28 @@ public final class ProxyEndpoints {
    * A user who may write endpoints can write any address into them, so the address must belong to a pod in the
    * namespace.
    */
-  Optional<String> firstPod(JsonNode addresses, String namespace) {
+  Optional<String> firstPod(List<EndpointAddress> addresses, String namespace) {
     for (var address : addresses) {
-      var target = address.path("targetRef");
-      var ip = address.path("ip").asText();
-      if (target.path("kind").asText().equals("Pod") && target.path("namespace").asText().equals(namespace)
-          && lookup.sure("", "pods", namespace, target.path("name").asText()).filter(pod -> has(pod, ip)).isPresent()) {
+      var target = address.targetRef();
+      var ip = address.ip();
+      if (target.kind().equals("Pod") && target.namespace().equals(namespace)
+          && lookup.sure(Pod.TYPE, namespace, target.name()).filter(pod -> has(pod, ip)).isPresent()) {
         return Optional.of(ip);
       }
     }
     return Optional.empty();
   }
 
-  private static boolean has(JsonNode pod, String ip) {
-    var status = pod.path("status");
-    return status.path("podIP").asText().equals(ip)
-        || status.path("podIPs").valueStream().anyMatch(each -> each.path("ip").asText().equals(ip));
+  private static boolean has(Pod pod, String ip) {
+    var status = pod.status();
+    return status.podIP().equals(ip) || status.podIPs().stream().anyMatch(each -> each.ip().equals(ip));
   }
 
   /** Endpoints have the service's names of ports. */
-  private static String portName(String asked, JsonNode ports) {
+  private static String portName(String asked, List<ServicePort> ports) {
     for (var port : ports) {
-      if (asked.isEmpty() || port.path("port").asText().equals(asked) || port.path("name").asText("").equals(asked)) {
-        return port.path("name").asText("");
+      if (asked.isEmpty() || String.valueOf(port.port()).equals(asked) || port.name().equals(asked)) {
+        return port.name();
       }
     }
     throw Refusals.unavailable("no service port \"" + asked + "\" found for service");

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.orchestrator.custom.StructuralDefaults;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,7 @@ public final class CustomBytes implements UnaryOperator<byte[]> {
   }
 
   private boolean isRenewable(ObjectNode object) {
-    return !custom.isConvertedElsewhere() || object.path("apiVersion").asText().equals(resource.version().toString());
+    return !custom.isConvertedElsewhere() || ApiObject.of(object).apiVersion().equals(resource.version().toString());
   }
 
   private byte[] renewed(byte[] stored) {

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +51,6 @@ public record CustomObjects(ObjectRegistry stored, Resource resource, Converter 
   private boolean isInOtherVersion(ObjectNode old) {
     return resource.custom().filter(Custom::isConvertedElsewhere).isPresent()
         && stored.find(Metadata.namespace(old), Metadata.name(old))
-            .filter(there -> !there.path("apiVersion").asText().equals(resource.version().toString())).isPresent();
+            .filter(there -> !ApiObject.of(there).apiVersion().equals(resource.version().toString())).isPresent();
   }
 }

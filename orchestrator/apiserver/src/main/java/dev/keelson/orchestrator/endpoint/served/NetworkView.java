@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.endpoint.served;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.PodNetworking;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 
 /**
@@ -22,7 +23,7 @@ record NetworkView(Versions whole) implements Versions {
   @Override
   public ObjectNode fromStored(ObjectNode object) {
     var pod = whole.fromStored(object);
-    PodNetworking.retainIn(pod);
+    PodNetworking.retainIn(Pod.of(pod));
     return pod;
   }
 

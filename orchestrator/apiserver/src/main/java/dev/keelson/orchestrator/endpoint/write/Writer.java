@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.verb.Ownership.Owner;
 import dev.keelson.orchestrator.verb.Write;
 import dev.keelson.orchestrator.verb.WriteOptions;
@@ -46,9 +47,9 @@ public final class Writer {
           : "the name of the object (%s) does not match the name on the URL (%s)".formatted(name, target.name()));
     }
     if (served.resource().namespaced()) {
-      Metadata.of(object).put("namespace", target.namespace());
+      ApiObject.of(object).editMetadata().setNamespace(target.namespace());
     } else {
-      Metadata.of(object).remove("namespace");
+      ApiObject.of(object).editMetadata().removeNamespace();
     }
   }
 

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.history.ChangeRecord.Summary;
 import dev.keelson.orchestrator.history.HistoryLog;
 import dev.keelson.orchestrator.history.HistoryLog.Entry;
 import dev.keelson.orchestrator.history.ObjectName;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class Timeline {
   /** With the last status that the version had, unless changes of the status are recorded. */
   Optional<ObjectNode> body(long revision) {
     var body = bodies.getOrDefault(revision, Optional::empty).get();
-    body.ifPresent(object -> Metadata.of(object).put("resourceVersion", Long.toString(revision)));
+    body.ifPresent(object -> ApiObject.of(object).editMetadata().setResourceVersion(Long.toString(revision)));
     return body;
   }
 }

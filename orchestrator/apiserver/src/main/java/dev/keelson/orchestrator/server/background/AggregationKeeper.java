@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.aggregate.Aggregator;
 import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 
 /** Updates the aggregator and the availability check when APIServices change. */
 public record AggregationKeeper(Aggregator aggregator, Availability availability) implements Observer {
@@ -13,16 +14,16 @@ public record AggregationKeeper(Aggregator aggregator, Availability availability
   /** Not every change of the condition starts a check: servers that disagree would check and write without end. */
   @Override
   public void put(ObjectNode service) {
-    if (aggregator.put(service)) {
+    if (aggregator.put(APIService.of(service))) {
       availability.look();
     } else {
-      availability.reported(service);
+      availability.reported(APIService.of(service));
     }
   }
 
   @Override
   public void remove(ObjectNode service) {
-    aggregator.remove(service);
+    aggregator.remove(APIService.of(service));
     availability.look();
   }
 }

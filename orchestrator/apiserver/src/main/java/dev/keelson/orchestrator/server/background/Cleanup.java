@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.server.background;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cache.query.ListQuery;
 import dev.keelson.orchestrator.cache.query.ReadPoint;
 import dev.keelson.orchestrator.cache.query.Selection;
@@ -9,6 +8,7 @@ import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.StoredObjects;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -37,12 +37,12 @@ public final class Cleanup implements AutoCloseable {
   }
 
   /** Does nothing when it has begun already. */
-  void begin(ObjectNode definition) {
-    running.computeIfAbsent(Metadata.uid(definition), uid -> Thread.ofVirtual()
-        .name("cleanup " + Metadata.name(definition)).start(() -> run(uid, definition)));
+  void begin(CustomResourceDefinition definition) {
+    running.computeIfAbsent(definition.uid(), uid -> Thread.ofVirtual()
+        .name("cleanup " + definition.name()).start(() -> run(uid, definition)));
   }
 
-  private void run(String uid, ObjectNode definition) {
+  private void run(String uid, CustomResourceDefinition definition) {
     try {
       var pause = PAUSE_MIN;
       while (!isDone(definition)) {
@@ -56,14 +56,12 @@ public final class Cleanup implements AutoCloseable {
     }
   }
 
-  private boolean isDone(ObjectNode definition) {
+  private boolean isDone(CustomResourceDefinition definition) {
     try {
-      var group = definition.path("spec").path("group").asText();
-      var plural = definition.path("status").path("acceptedNames").path("plural").asText();
-      var served = catalog.stored(group, plural);
+      var served = catalog.stored(definition.spec().group(), definition.status().acceptedNames().plural());
       return (served.isEmpty() || deleteAll(served.get())) && release(definition);
     } catch (RuntimeException failed) {
-      LOG.warn("Failed to delete all objects of {}; will retry", Metadata.name(definition), failed);
+      LOG.warn("Failed to delete all objects of {}; will retry", definition.name(), failed);
       return false;
     }
   }
@@ -83,10 +81,10 @@ public final class Cleanup implements AutoCloseable {
   }
 
   /** Removes the CRD's finalizer without validating the CRD again. Returns whether the cleanup is complete. */
-  private boolean release(ObjectNode definition) {
+  private boolean release(CustomResourceDefinition definition) {
     var definitions = catalog.stored(Definition.GROUP, Definition.PLURAL).orElseThrow().objects();
-    var current = definitions.find("", Metadata.name(definition))
-        .filter(there -> Metadata.uid(there).equals(Metadata.uid(definition)));
+    var current = definitions.find("", definition.name())
+        .filter(there -> Metadata.uid(there).equals(definition.uid()));
     var finalizers = current.map(Metadata::finalizers).orElse(List.of());
     if (current.isEmpty() || !finalizers.remove(Definition.CLEANUP)) {
       return true;

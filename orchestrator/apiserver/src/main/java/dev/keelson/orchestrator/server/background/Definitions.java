@@ -6,17 +6,16 @@ import dev.keelson.orchestrator.custom.Definition;
 import dev.keelson.orchestrator.custom.Establishment;
 import dev.keelson.orchestrator.custom.VersionOrder;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +37,13 @@ public final class Definitions implements Observer {
   private final TreeMap<String, Known> known = new TreeMap<>();
 
   /** A definition without its schemas, which are large, and the resources that were made of it. */
-  private record Known(ObjectNode definition, List<Resource> resources) {
-    static Known of(ObjectNode definition, List<Resource> resources) {
-      var outline = definition.objectNode();
-      var metadata = outline.putObject("metadata");
-      for (var field : List.of("name", "uid", "generation", "deletionTimestamp")) {
-        Optional.ofNullable(definition.path("metadata").get(field)).ifPresent(value -> metadata.set(field, value));
-      }
-      outline.putObject("spec").set("group", definition.path("spec").path("group"));
-      outline.set("status", definition.path("status").deepCopy());
+  private record Known(CustomResourceDefinition definition, List<Resource> resources) {
+    static Known of(CustomResourceDefinition definition, List<Resource> resources) {
+      var outline = CustomResourceDefinition.empty().setStatus(definition.status().copy());
+      var metadata = definition.metadata();
+      outline.editMetadata().setName(metadata.name()).setUid(metadata.uid()).setGeneration(metadata.generation());
+      metadata.deletionTimestamp().ifPresent(outline.metadata()::setDeletionTimestamp);
+      outline.editSpec().setGroup(definition.spec().group());
       return new Known(outline, resources);
     }
   }
@@ -67,8 +64,8 @@ public final class Definitions implements Observer {
 
   @Override
   public void put(ObjectNode object) {
-    var definition = withAcceptedNames(object);
-    var name = Metadata.name(definition);
+    var definition = withAcceptedNames(CustomResourceDefinition.of(object));
+    var name = definition.name();
     var before = known.get(name);
     if (before != null && isSame(before.definition(), definition)) {
       known.put(name, Known.of(definition, before.resources()));
@@ -76,20 +73,20 @@ public final class Definitions implements Observer {
       known.put(name, Known.of(definition, resources(definition)));
       serve();
     }
-    if (Metadata.isDeleting(definition)) {
+    if (definition.isDeleting()) {
       cleanup.begin(definition);
     }
   }
 
   /** Whether it leads to the same resources. */
-  private static boolean isSame(ObjectNode one, ObjectNode other) {
-    return Metadata.uid(one).equals(Metadata.uid(other)) && Metadata.generation(one) == Metadata.generation(other)
-        && Trees.same(one.path("status").path("acceptedNames"), other.path("status").path("acceptedNames"))
+  private static boolean isSame(CustomResourceDefinition one, CustomResourceDefinition other) {
+    return one.uid().equals(other.uid()) && one.metadata().generation() == other.metadata().generation()
+        && one.status().acceptedNames().sameAs(other.status().acceptedNames())
         && Definition.isEstablished(one) == Definition.isEstablished(other)
-        && Metadata.isDeleting(one) == Metadata.isDeleting(other);
+        && one.isDeleting() == other.isDeleting();
   }
 
-  private List<Resource> resources(ObjectNode definition) {
+  private List<Resource> resources(CustomResourceDefinition definition) {
     return Definition.isEstablished(definition) ? Definition.resources(definition, schema) : List.of();
   }
 
@@ -97,33 +94,33 @@ public final class Definitions implements Observer {
    * Writes the names into the definition. If it has been changed meanwhile, the change will arrive, and this is tried
    * again.
    */
-  private ObjectNode withAcceptedNames(ObjectNode definition) {
-    if (Metadata.isDeleting(definition)) {
+  private CustomResourceDefinition withAcceptedNames(CustomResourceDefinition definition) {
+    if (definition.isDeleting()) {
       return definition;
     }
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     var withAcceptedNames = Establishment.of(definition, known.values().stream().map(Known::definition).toList(), now);
-    if (Trees.same(withAcceptedNames, definition)) {
+    if (withAcceptedNames.sameAs(definition)) {
       return definition;
     }
     try {
-      return writes.replaceStatus(Definition.GROUP, Definition.PLURAL, withAcceptedNames, definition)
-          .orElse(definition);
+      return writes.replaceStatus(Definition.GROUP, Definition.PLURAL, withAcceptedNames.tree(), definition.tree())
+          .map(CustomResourceDefinition::of).orElse(definition);
     } catch (RuntimeException failed) {
       LOG.warn("Failed to establish CustomResourceDefinition {}; will retry when it changes",
-          Metadata.name(definition), failed);
+          definition.name(), failed);
       return definition;
     }
   }
 
   /** Names that it had may be free for others. */
   @Override
-  public void remove(ObjectNode definition) {
-    known.remove(Metadata.name(definition));
+  public void remove(ObjectNode object) {
+    known.remove(ApiObject.of(object).name());
     serve();
     List.copyOf(known.values()).stream().map(Known::definition)
         .filter(other -> !Definition.isEstablished(other))
-        .forEach(other -> stored().find("", Metadata.name(other)).ifPresent(this::put));
+        .forEach(other -> stored().find("", other.name()).ifPresent(this::put));
   }
 
   private void serve() {

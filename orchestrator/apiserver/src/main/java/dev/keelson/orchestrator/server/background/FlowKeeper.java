@@ -1,15 +1,15 @@
 package dev.keelson.orchestrator.server.background;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
+import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchemaCondition;
 import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 
 /** Reports in each FlowSchema whether its priority level exists. */
 public final class FlowKeeper {
@@ -32,38 +32,37 @@ public final class FlowKeeper {
   /** Follows schemas and levels until {@code parts} is closed. */
   public static void start(ResourceCatalog catalog, Lookup lookup, InstantSource clock, Closer parts) {
     var keeper = new FlowKeeper(catalog.stored(GROUP, SCHEMAS).orElseThrow(), lookup, clock);
-    parts.add(Follower.of(catalog, GROUP, SCHEMAS, Observer.of(keeper::check, _ -> { })));
+    parts.add(Follower.of(catalog, GROUP, SCHEMAS, Observer.of(FlowSchema::of, keeper::check, _ -> { })));
     parts.add(Follower.of(catalog, GROUP, LEVELS, Observer.of(keeper::checkUsersOf, keeper::checkUsersOf)));
   }
 
   private void checkUsersOf(ObjectNode level) {
-    lookup.list(GROUP, SCHEMAS, "").stream().filter(schema -> level(schema).equals(Metadata.name(level)))
-        .forEach(this::check);
+    lookup.list(FlowSchema.TYPE, "").stream()
+        .filter(schema -> level(schema).equals(Metadata.name(level))).forEach(this::check);
   }
 
-  private static String level(ObjectNode schema) {
-    return schema.path("spec").path("priorityLevelConfiguration").path("name").asText();
+  private static String level(FlowSchema schema) {
+    return schema.spec().priorityLevelConfiguration().name();
   }
 
   /** If the schema has been changed meanwhile, the change will arrive, and this is tried again. */
-  private void check(ObjectNode schema) {
+  private void check(FlowSchema schema) {
     boolean found = lookup.read(GROUP, LEVELS, "", level(schema)).isPresent();
     var message = "This FlowSchema references the PriorityLevelConfiguration object named \"" + level(schema)
         + (found ? "\" and it exists" : "\" but there is no such object");
-    var conditions = schema.path("status").path("conditions");
-    if (conditions.valueStream().anyMatch(each -> isDangling(each) && each.path("message").asText().equals(message))) {
+    var conditions = schema.status().conditions();
+    if (conditions.stream().anyMatch(each -> isDangling(each) && each.message().equals(message))) {
       return;
     }
-    var noted = schema.deepCopy();
-    var updated = noted.withObjectProperty("status").putArray("conditions");
-    updated.addObject().put("type", DANGLING).put("status", found ? "False" : "True")
-        .put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("reason", found ? "Found" : "NotFound").put("message", message);
-    conditions.valueStream().filter(each -> !isDangling(each)).forEach(updated::add);
-    var _ = schemas.objects().replace(noted, schema);
+    var noted = schema.copy();
+    var updated = noted.editStatus().editConditions();
+    updated.removeIf(FlowKeeper::isDangling);
+    updated.addFirst(FlowSchemaCondition.empty().setType(DANGLING).setStatus(found ? "False" : "True")
+        .setLastTransitionTime(clock.instant()).setReason(found ? "Found" : "NotFound").setMessage(message));
+    var _ = schemas.objects().replace(noted.tree(), schema.tree());
   }
 
-  private static boolean isDangling(JsonNode condition) {
-    return condition.path("type").asText().equals(DANGLING);
+  private static boolean isDangling(FlowSchemaCondition condition) {
+    return condition.type().equals(DANGLING);
   }
 }

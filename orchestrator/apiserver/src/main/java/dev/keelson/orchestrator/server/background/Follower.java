@@ -69,16 +69,20 @@ public final class Follower implements AutoCloseable {
     }
 
     static Observer of(Consumer<ObjectNode> put, Consumer<ObjectNode> remove) {
-      return of(put, remove, Entry::tree);
+      return create(tree -> tree, put, remove, Entry::tree);
+    }
+
+    static <T> Observer of(Function<ObjectNode, T> view, Consumer<T> put, Consumer<T> remove) {
+      return create(view, put, remove, Entry::tree);
     }
 
     /** One that only reads, and gets the {@linkplain Entry#shared shared trees}. */
-    static Observer reading(Consumer<ObjectNode> put, Consumer<ObjectNode> remove) {
-      return of(put, remove, Entry::shared);
+    static <T> Observer reading(Function<ObjectNode, T> view, Consumer<T> put, Consumer<T> remove) {
+      return create(view, put, remove, Entry::shared);
     }
 
-    private static Observer of(
-        Consumer<ObjectNode> put, Consumer<ObjectNode> remove, Function<Entry, ObjectNode> trees) {
+    private static <T> Observer create(
+        Function<ObjectNode, T> view, Consumer<T> put, Consumer<T> remove, Function<Entry, ObjectNode> trees) {
       return new Observer() {
         @Override
         public ObjectNode tree(Entry entry) {
@@ -87,12 +91,12 @@ public final class Follower implements AutoCloseable {
 
         @Override
         public void put(ObjectNode object) {
-          put.accept(object);
+          put.accept(view.apply(object));
         }
 
         @Override
         public void remove(ObjectNode object) {
-          remove.accept(object);
+          remove.accept(view.apply(object));
         }
       };
     }

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.allocate.Repair;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
 import dev.keelson.orchestrator.bootstrap.FirstObjects;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,7 +65,7 @@ public final class Housekeeping implements AutoCloseable {
   }
 
   private void repair() {
-    var repaired = repair.run(() -> lookup.all("", "services"));
+    var repaired = repair.run(() -> lookup.all(Service.TYPE));
     if (repaired.addressesAdded() + repaired.addressesDropped() + repaired.portsChanged() > 0) {
       LOG.warn("Repaired cluster IP and node port allocations: {}", repaired);
     }

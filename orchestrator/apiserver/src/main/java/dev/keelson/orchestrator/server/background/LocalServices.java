@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.server.background;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.discovery.Priority;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
@@ -10,6 +9,8 @@ import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 import dev.keelson.orchestrator.verb.SystemFields;
 import java.util.stream.Collectors;
 
@@ -43,7 +44,7 @@ public final class LocalServices {
         .forEach(version -> create(objects, version, registry));
     var names = versions.stream().map(LocalServices::name).collect(Collectors.toSet());
     there.values().stream()
-        .filter(service -> service.path("metadata").path("labels").path(AUTOMATIC).asText().equals(WHILE_DEFINED))
+        .filter(service -> ApiObject.of(service).label(AUTOMATIC).equals(WHILE_DEFINED))
         .filter(service -> !names.contains(Metadata.name(service))).forEach(objects::remove);
   }
 
@@ -54,16 +55,14 @@ public final class LocalServices {
   private void create(ObjectRegistry objects, GroupVersion version, Registry registry) {
     boolean custom = registry.of(version).stream().anyMatch(Resource::isCustom);
     var priority = Priority.of(version, registry);
-    var service = JsonNodeFactory.instance.objectNode()
-        .put("kind", "APIService").put("apiVersion", AggregationKeeper.GROUP + "/v1");
-    service.putObject("metadata").put("name", name(version)).putObject("labels")
-        .put(AUTOMATIC, custom ? WHILE_DEFINED : "onstart");
-    systemFields.identify(service);
-    service.putObject("spec").put("group", version.group()).put("version", version.version())
-        .put("groupPriorityMinimum", priority.group()).put("versionPriority", priority.version());
+    var service = APIService.TYPE.create();
+    service.editMetadata().setName(name(version)).editLabels().put(AUTOMATIC, custom ? WHILE_DEFINED : "onstart");
+    systemFields.identify(service.tree());
+    service.editSpec().setGroup(version.group()).setVersion(version.version())
+        .setGroupPriorityMinimum(priority.group()).setVersionPriority(priority.version());
     FirstStatus.apiService(service);
     if (objects.find("", name(version)).isEmpty()) {
-      objects.create(service);
+      objects.create(service.tree());
     }
   }
 }

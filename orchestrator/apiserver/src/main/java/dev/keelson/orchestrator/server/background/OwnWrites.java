@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.Change.Desired;
-import dev.keelson.orchestrator.verb.DeleteOptions;
+import dev.keelson.orchestrator.verb.DeleteRequest;
 import dev.keelson.orchestrator.verb.Ownership.Owner;
 import dev.keelson.orchestrator.verb.Upsert;
 import dev.keelson.orchestrator.verb.Write;
@@ -67,7 +67,7 @@ public final class OwnWrites implements ClusterObjects {
 
   /** What has gone meanwhile is as gone as it should be. */
   void delete(Served served, ObjectNode object) {
-    var options = new DeleteOptions(
+    var options = new DeleteRequest(
         false, Optional.empty(), Optional.empty(), Optional.of(Metadata.uid(object)), Optional.empty(),
         object.objectNode());
     happens(Reason.NOT_FOUND, () -> {

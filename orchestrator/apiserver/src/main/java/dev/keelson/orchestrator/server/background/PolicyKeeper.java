@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.policy.Policies;
 import dev.keelson.orchestrator.admission.policy.TypeCheck;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.orchestrator.types.admissionregistration.v1.TypeChecking;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,32 +16,31 @@ public record PolicyKeeper(Policies policies, TypeCheck types, Lookup lookup) im
   public static final String PLURAL = "validatingadmissionpolicies";
 
   @Override
-  public void put(ObjectNode policy) {
+  public void put(ObjectNode object) {
+    var policy = ValidatingAdmissionPolicy.of(object);
     policies.put(policy);
-    long generation = Metadata.generation(policy);
-    if (policy.path("status").path("observedGeneration").asLong() >= generation) {
+    long generation = policy.metadata().generation();
+    if (policy.status().observedGeneration() >= generation) {
       return;
     }
     var warnings = types.warnings(policy);
     try {
-      lookup.change("admissionregistration.k8s.io", PLURAL, "", Metadata.name(policy), current -> {
-        var status = current.withObjectProperty("status");
-        if (status.path("observedGeneration").asLong() < generation) {
-          var checked = status.put("observedGeneration", generation).putObject("typeChecking");
-          if (!warnings.isEmpty()) {
-            checked.set("expressionWarnings", warnings);
-          }
+      lookup.change("admissionregistration.k8s.io", PLURAL, "", policy.name(), current -> {
+        var status = ValidatingAdmissionPolicy.of(current).editStatus();
+        if (status.observedGeneration() < generation) {
+          status.setObservedGeneration(generation)
+              .setTypeChecking(TypeChecking.empty().setExpressionWarnings(warnings).omitEmpty());
         }
         return current;
       });
     } catch (RuntimeException lost) {
       LOG.debug("Failed to update the status of ValidatingAdmissionPolicy {}; will retry when it changes",
-          Metadata.name(policy), lost);
+          policy.name(), lost);
     }
   }
 
   @Override
   public void remove(ObjectNode policy) {
-    policies.remove(policy);
+    policies.remove(ValidatingAdmissionPolicy.of(policy));
   }
 }

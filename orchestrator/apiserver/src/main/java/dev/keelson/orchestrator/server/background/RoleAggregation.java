@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.authz.Aggregation;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -18,7 +19,7 @@ public final class RoleAggregation implements Observer {
   private static final Logger LOG = LoggerFactory.getLogger(RoleAggregation.class);
 
   private final Served clusterRoles;
-  private final Map<String, ObjectNode> roles = new HashMap<>();
+  private final Map<String, ClusterRole> roles = new HashMap<>();
 
   public RoleAggregation(Served clusterRoles) {
     this.clusterRoles = clusterRoles;
@@ -26,7 +27,7 @@ public final class RoleAggregation implements Observer {
 
   @Override
   public void put(ObjectNode role) {
-    roles.put(Metadata.name(role), role);
+    roles.put(Metadata.name(role), ClusterRole.of(role));
     aggregate();
   }
 
@@ -37,22 +38,20 @@ public final class RoleAggregation implements Observer {
   }
 
   private void aggregate() {
-    roles.values().stream().filter(Aggregation::isAggregated).toList().forEach(this::write);
+    roles.values().stream().filter(ClusterRole::hasAggregationRule).toList().forEach(this::write);
   }
 
   /** If the role has been changed meanwhile, the change will arrive, and this is tried again. */
-  private void write(ObjectNode role) {
+  private void write(ClusterRole role) {
     var rules = Aggregation.rules(role, roles.values());
-    if (rules.equals(role.path("rules"))) {
+    if (role.hasRules() && rules.equals(role.rules())) {
       return;
     }
-    var aggregated = role.deepCopy();
-    aggregated.set("rules", rules);
     try {
-      clusterRoles.objects().replace(aggregated, role)
-          .ifPresent(stored -> roles.put(Metadata.name(stored), stored));
+      clusterRoles.objects().replace(role.copy().setRules(rules).tree(), role.tree())
+          .ifPresent(stored -> roles.put(role.name(), ClusterRole.of(stored)));
     } catch (RuntimeException failed) {
-      LOG.warn("Failed to aggregate ClusterRole {}; will retry when it changes", Metadata.name(role), failed);
+      LOG.warn("Failed to aggregate ClusterRole {}; will retry when it changes", role.name(), failed);
     }
   }
 }

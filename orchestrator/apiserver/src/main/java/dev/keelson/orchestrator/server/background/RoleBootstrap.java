@@ -1,16 +1,15 @@
 package dev.keelson.orchestrator.server.background;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.BootstrapPolicy;
 import dev.keelson.orchestrator.authz.BootstrapPolicy.Item;
 import dev.keelson.orchestrator.authz.RbacKind;
 import dev.keelson.orchestrator.authz.Reconciliation;
 import dev.keelson.orchestrator.authz.Reconciliation.Step;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.verb.SystemFields;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -39,14 +38,14 @@ public final class RoleBootstrap {
 
   private void ensure(Item item) {
     var objects = catalog.stored(RbacKind.GROUP, item.kind().plural()).orElseThrow().objects();
-    var there = objects.find(Metadata.namespace(item.object()), Metadata.name(item.object()));
+    var there = objects.find(item.object().namespace(), item.object().name());
     if (there.isEmpty()) {
       create(objects, item.object());
       return;
     }
-    switch (Reconciliation.step(item, there.get())) {
+    switch (Reconciliation.step(item, ApiObject.of(there.get()))) {
       case Step.Keep _ -> { }
-      case Step.Write(var object) -> objects.replace(object, there.get());
+      case Step.Write(var object) -> objects.replace(object.tree(), there.get());
       case Step.Replace(var object) -> {
         if (objects.remove(there.get()).isPresent()) {
           create(objects, object);
@@ -56,8 +55,8 @@ public final class RoleBootstrap {
   }
 
   /** Another server may be faster. */
-  private void create(ObjectRegistry objects, ObjectNode desired) {
-    var object = desired.deepCopy();
+  private void create(ObjectRegistry objects, ApiObject desired) {
+    var object = desired.copy().tree();
     systemFields.identify(object);
     try {
       objects.create(object);

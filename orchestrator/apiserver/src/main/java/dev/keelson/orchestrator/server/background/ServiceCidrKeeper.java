@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.server.background;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.allocate.ServiceRanges;
 import dev.keelson.orchestrator.bootstrap.ClusterObjects;
 import dev.keelson.orchestrator.object.ServiceCidrs;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDRSpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +32,9 @@ public final class ServiceCidrKeeper {
    */
   public void start() {
     ensure();
-    if (ranges.hasServiceCidrs() && lookup.find(GROUP, PLURAL, "", ServiceCidrs.DEFAULT)
-        .filter(stored -> !stored.path("spec").equals(spec())).isPresent()) {
-      lookup.change(GROUP, PLURAL, "", ServiceCidrs.DEFAULT, stored -> stored.set("spec", spec()));
+    if (ranges.hasServiceCidrs() && lookup.find(ServiceCIDR.TYPE, "", ServiceCidrs.DEFAULT)
+        .filter(stored -> !stored.spec().equals(spec())).isPresent()) {
+      lookup.change(GROUP, PLURAL, "", ServiceCidrs.DEFAULT, stored -> ServiceCIDR.of(stored).setSpec(spec()).tree());
       LOG.info("Changed ServiceCIDR {} to {} to match --service-cluster-ip-range", ServiceCidrs.DEFAULT,
           ranges.configuredCidrs());
     }
@@ -42,16 +42,14 @@ public final class ServiceCidrKeeper {
 
   /** Creates the object if it is missing. */
   void ensure() {
-    if (ranges.hasServiceCidrs() && lookup.find(GROUP, PLURAL, "", ServiceCidrs.DEFAULT).isEmpty()) {
-      var object = JsonNodeFactory.instance.objectNode().put("apiVersion", GROUP + "/v1").put("kind", "ServiceCIDR");
-      object.putObject("metadata").put("name", ServiceCidrs.DEFAULT);
-      var _ = objects.create(GROUP, PLURAL, object.set("spec", spec()));
+    if (ranges.hasServiceCidrs() && lookup.find(ServiceCIDR.TYPE, "", ServiceCidrs.DEFAULT).isEmpty()) {
+      var object = ServiceCIDR.TYPE.create();
+      object.editMetadata().setName(ServiceCidrs.DEFAULT);
+      var _ = objects.create(ServiceCIDR.TYPE, object.setSpec(spec()));
     }
   }
 
-  private ObjectNode spec() {
-    var spec = JsonNodeFactory.instance.objectNode();
-    ranges.configuredCidrs().forEach(spec.putArray("cidrs")::add);
-    return spec;
+  private ServiceCIDRSpec spec() {
+    return ServiceCIDRSpec.empty().setCidrs(ranges.configuredCidrs());
   }
 }

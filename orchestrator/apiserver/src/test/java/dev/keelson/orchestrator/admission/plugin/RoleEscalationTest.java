@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.authz.RbacAuthorizer;
 import dev.keelson.orchestrator.authz.RbacIndex;
 import dev.keelson.orchestrator.authz.RbacKind;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,12 @@ class RoleEscalationTest {
 
   @BeforeEach
   void letAnnReadPods() {
-    index.put(RbacKind.CLUSTER_ROLE, Trees.json("{'metadata':{'name':'pods'},"
-        + "'rules':[{'apiGroups':[''],'resources':['pods'],'verbs':['get']}]}"));
-    index.put(RbacKind.CLUSTER_ROLE, Trees.json("{'metadata':{'name':'all'},"
-        + "'rules':[{'apiGroups':['*'],'resources':['*'],'verbs':['*']}]}"));
-    index.put(RbacKind.CLUSTER_ROLE_BINDING, Trees.json("{'metadata':{'name':'b'},"
-        + "'roleRef':{'kind':'ClusterRole','name':'pods'},'subjects':[{'kind':'User','name':'ann'}]}"));
+    index.put(RbacKind.CLUSTER_ROLE, ApiObject.of(Trees.json("{'metadata':{'name':'pods'},"
+        + "'rules':[{'apiGroups':[''],'resources':['pods'],'verbs':['get']}]}")));
+    index.put(RbacKind.CLUSTER_ROLE, ApiObject.of(Trees.json("{'metadata':{'name':'all'},"
+        + "'rules':[{'apiGroups':['*'],'resources':['*'],'verbs':['*']}]}")));
+    index.put(RbacKind.CLUSTER_ROLE_BINDING, ApiObject.of(Trees.json("{'metadata':{'name':'b'},"
+        + "'roleRef':{'kind':'ClusterRole','name':'pods'},'subjects':[{'kind':'User','name':'ann'}]}")));
   }
 
   @Test

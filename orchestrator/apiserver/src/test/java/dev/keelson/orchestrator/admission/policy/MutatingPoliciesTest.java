@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.FakeLookup;
@@ -18,6 +17,8 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicyBinding;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,16 +51,18 @@ final class MutatingPoliciesTest {
   }
 
   private static List<String> errors(ObjectNode policy) {
-    return PolicyExpressions.ofMutating(policy, MissingNode.getInstance(), Release.LATEST).stream()
+    return PolicyExpressions.ofMutating(MutatingAdmissionPolicy.of(
+        policy), MutatingAdmissionPolicy.ABSENT, Release.LATEST).stream()
         .map(FieldError::text).toList();
   }
 
   private void bind(String name, String more, String... expressions) {
     var policy = policy(name, more, expressions);
     assertEquals(List.of(), errors(policy));
-    bound.put(policy);
-    bound.bind(Yaml.object("{metadata: {name: %s}, spec: {policyName: %s, paramRef: {name: settings}}}"
-        .formatted(name, name)));
+    bound.put(MutatingAdmissionPolicy.of(policy));
+    bound.bind(MutatingAdmissionPolicyBinding.of(
+        Yaml.object("{metadata: {name: %s}, spec: {policyName: %s, paramRef: {name: settings}}}"
+        .formatted(name, name))));
   }
 
   private ObjectNode admitted(Mutator... later) {
@@ -128,8 +131,9 @@ final class MutatingPoliciesTest {
   void selectors_see_the_object_as_it_was_at_the_start_of_the_second_pass() {
     bind("a", "reinvocationPolicy: IfNeeded", COPY.formatted("a", "late"));
     bind("b", "reinvocationPolicy: IfNeeded", COPY.formatted("b", "late"));
-    bound.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: b, matchResources: {objectSelector:"
-        + " {matchExpressions: [{key: a, operator: NotIn, values: [seen]}]}}}}"));
+    bound.bind(MutatingAdmissionPolicyBinding.of(
+        Yaml.object("{metadata: {name: b}, spec: {policyName: b, matchResources: {objectSelector:"
+        + " {matchExpressions: [{key: a, operator: NotIn, values: [seen]}]}}}}")));
     bind("c", "reinvocationPolicy: Never", SET.formatted("late", "seen"));
     assertEquals(Yaml.node("{a: seen, b: seen, late: seen}"), admitted().path("metadata").path("labels"));
   }

@@ -10,6 +10,8 @@ import dev.keelson.orchestrator.admission.Reviews;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ParamRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,7 @@ final class ParameterAccessTest {
   @Test
   void a_selector_finds_cluster_scoped_parameters_for_a_write_in_a_namespace() {
     assertEquals(1, new Parameters(lookup)
-        .of(Yaml.node("{apiVersion: v1, kind: Node}"), Yaml.node("{selector: {}}"), "n").found().size());
+        .of(ParamKind.of(Yaml.node("{apiVersion: v1, kind: Node}")), ParamRef.of(Yaml.node("{selector: {}}")), "n")
+        .found().size());
   }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Reviews;
@@ -16,6 +15,10 @@ import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ExpressionWarning;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
+import dev.keelson.orchestrator.view.ListView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,9 +52,10 @@ final class PoliciesTest {
   private final Reviews maps = Reviews.of("v1", "configmaps");
 
   private void bind(String more) {
-    policies.put(Yaml.object(POLICY));
-    policies.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: p, paramRef: {name: limits,"
-        + " parameterNotFoundAction: Deny}, " + more + "}}"));
+    policies.put(ValidatingAdmissionPolicy.of(Yaml.object(POLICY)));
+    policies.bind(ValidatingAdmissionPolicyBinding.of(
+        Yaml.object("{metadata: {name: b}, spec: {policyName: p, paramRef: {name: limits,"
+        + " parameterNotFoundAction: Deny}, " + more + "}}")));
   }
 
   private static ObjectNode saying(String policy, String expression) {
@@ -106,7 +110,7 @@ final class PoliciesTest {
     assertEquals("", refusal("a", "{'x':'b'}"), "another namespace is meant");
     bind("validationActions: [Deny], matchResources: {namespaceSelector: {matchLabels: {checked: 'yes'}}}");
     assertEquals("403 x is b", refusal("a", "{'x':'b'}"));
-    policies.unbind(Yaml.object("{metadata: {name: b}}"));
+    policies.unbind(ValidatingAdmissionPolicyBinding.of(Yaml.object("{metadata: {name: b}}")));
     assertEquals("", refusal("a", "{'x':'b'}"));
   }
 
@@ -127,10 +131,12 @@ final class PoliciesTest {
         || desired.verb().equals("own") || (desired.isResource() && !desired.name().equals("a"))
         ? Decision.noOpinion() : Decision.allow("because"));
     var policy = saying("{metadata: {name: q}, spec: {}}", expression);
-    asked.put(policy);
-    asked.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: q, validationActions: [Deny]}}"));
+    asked.put(ValidatingAdmissionPolicy.of(policy));
+    asked.bind(ValidatingAdmissionPolicyBinding.of(
+        Yaml.object("{metadata: {name: b}, spec: {policyName: q, validationActions: [Deny]}}")));
     assertEquals(refusal, refusal(asked, "a", "{}"));
-    assertEquals(List.of(), PolicyExpressions.errors(policy, MissingNode.getInstance(), Release.V1_32));
+    assertEquals(List.of(), PolicyExpressions.errors(ValidatingAdmissionPolicy.of(
+        policy), ValidatingAdmissionPolicy.ABSENT, Release.V1_32));
   }
 
   @ParameterizedTest
@@ -149,7 +155,8 @@ final class PoliciesTest {
             resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: ["*"], resources: [deployments]}]
           variables: [{name: wanted, expression: object.spec.replicas}]
         """, expression);
-    var warnings = new TypeCheck(() -> REGISTRY).warnings(policy);
+    var warnings = ListView.write(
+        new TypeCheck(() -> REGISTRY).warnings(ValidatingAdmissionPolicy.of(policy)), ExpressionWarning.VALUES);
     assertEquals(warning, warnings.path(0).path("warning").asText().lines().findFirst().orElse(""));
     assertEquals(warning.isEmpty() ? "" : "spec.validations[0].expression", warnings.path(0).path("fieldRef").asText());
   }
@@ -164,25 +171,28 @@ final class PoliciesTest {
   void expressions_are_checked_when_they_are_written(String expression, String error) {
     var policy = saying("{spec: {}}", expression);
     assertEquals("spec.validations[0].expression: Invalid value: \"" + expression + "\": " + error,
-        PolicyExpressions.errors(policy, MissingNode.getInstance(), Release.V1_32).getFirst().text()
+        PolicyExpressions.errors(ValidatingAdmissionPolicy.of(
+            policy), ValidatingAdmissionPolicy.ABSENT, Release.V1_32).getFirst().text()
             .lines().findFirst().orElse(""));
   }
 
   @Test
   void parameters_that_are_not_there_are_an_error_or_none() {
-    policies.put(Yaml.object(POLICY));
+    policies.put(ValidatingAdmissionPolicy.of(Yaml.object(POLICY)));
     var binding = "{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny], paramRef: {name: none,"
         + " parameterNotFoundAction: %s}}}";
-    policies.bind(Yaml.object(binding.formatted("Deny")));
+    policies.bind(ValidatingAdmissionPolicyBinding.of(Yaml.object(binding.formatted("Deny"))));
     assertTrue(refusal("a", "{'a':'b'}").contains("no params found"));
-    policies.bind(Yaml.object(binding.formatted("Allow")));
+    policies.bind(ValidatingAdmissionPolicyBinding.of(Yaml.object(binding.formatted("Allow"))));
     assertEquals("", refusal("a", "{'x':'b'}"));
   }
 
   private void guardAll(String expression) {
-    policies.put(saying("{metadata: {name: all}, spec: {matchConstraints: {resourceRules: [{apiGroups: ['*'],"
-        + " apiVersions: ['*'], operations: ['*'], resources: ['*']}]}}}", expression));
-    policies.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: all, validationActions: [Deny]}}"));
+    policies.put(ValidatingAdmissionPolicy.of(
+        saying("{metadata: {name: all}, spec: {matchConstraints: {resourceRules: [{apiGroups: ['*'],"
+        + " apiVersions: ['*'], operations: ['*'], resources: ['*']}]}}}", expression)));
+    policies.bind(ValidatingAdmissionPolicyBinding.of(
+        Yaml.object("{metadata: {name: b}, spec: {policyName: all, validationActions: [Deny]}}")));
   }
 
   @Test
@@ -210,19 +220,20 @@ final class PoliciesTest {
   void the_failure_policy_decides_about_unusable_parameters(String kind, String reference, String error) {
     var policy = POLICY.replace("ConfigMap", kind).replace("configmaps", "nodes");
     var node = Reviews.of("v1", "nodes").create("{'metadata':{'name':'a'}}");
-    policies.bind(Yaml.object(
-        "{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny], paramRef: {" + reference + "}}}"));
-    policies.put(Yaml.object(policy));
+    policies.bind(ValidatingAdmissionPolicyBinding.of(Yaml.object(
+        "{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny], paramRef: {" + reference + "}}}")));
+    policies.put(ValidatingAdmissionPolicy.of(Yaml.object(policy)));
     assertTrue(assertThrows(Refusal.class, () -> policies.check(node)).text().contains(error));
-    policies.put(Yaml.object(policy.replace("Fail", "Ignore")));
+    policies.put(ValidatingAdmissionPolicy.of(Yaml.object(policy.replace("Fail", "Ignore"))));
     policies.check(node);
   }
 
   @Test
   void the_stored_labels_of_a_namespace_select_writes_to_its_status() {
-    policies.put(saying(
-        "{metadata: {name: p}, spec: {matchConstraints: {namespaceSelector: {matchLabels: {a: b}}}}}", "false"));
-    policies.bind(Yaml.object("{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny]}}"));
+    policies.put(ValidatingAdmissionPolicy.of(saying(
+        "{metadata: {name: p}, spec: {matchConstraints: {namespaceSelector: {matchLabels: {a: b}}}}}", "false")));
+    policies.bind(ValidatingAdmissionPolicyBinding.of(
+        Yaml.object("{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny]}}")));
     var labelled = "{'metadata':{'name':'n','labels':{'a':'b'}}}";
     var bare = "{'metadata':{'name':'n'}}";
     assertThrows(Refusal.class, () -> policies.check(Reviews.of("v1", "namespaces/status").update(labelled, bare)));

@@ -17,6 +17,8 @@ import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,13 +38,13 @@ final class WebhooksTest {
   }
 
   /** Says what its URL says. */
-  private JsonNode call(JsonNode client, JsonNode question, Duration limit) throws CallFailed {
+  private JsonNode call(WebhookClientConfig client, JsonNode question, Duration limit) throws CallFailed {
     var request = question.path("request");
-    called.add(client.path("url").asText() + " " + request.path("object").path("data"));
+    called.add(client.json().path("url").asText() + " " + request.path("object").path("data"));
     var answer = Yaml.object("{response: {allowed: true}}");
     var response = answer.withObjectProperty("response");
     response.set("uid", request.path("uid"));
-    switch (client.path("url").asText()) {
+    switch (client.json().path("url").asText()) {
       case "silent" -> throw new CallFailed("nobody there");
       case "deny" -> response.put("allowed", false).set("status", Yaml.node("{message: not so, code: 418}"));
       case "add" -> response.put("patch", MORE.getBytes(StandardCharsets.UTF_8));
@@ -54,9 +56,9 @@ final class WebhooksTest {
   }
 
   private void configure(String name, String url, String more) {
-    webhooks.put(Yaml.object("{metadata: {name: " + name + "}, webhooks: [{name: " + name + ".example.com,"
+    webhooks.put(ApiObject.of(Yaml.object("{metadata: {name: " + name + "}, webhooks: [{name: " + name + ".example.com,"
         + " clientConfig: {url: " + url + "}, sideEffects: None, admissionReviewVersions: [v1], rules: [{apiGroups:"
-        + " [''], apiVersions: [v1], operations: [CREATE], resources: ['*']}], " + more + "}]}"));
+        + " [''], apiVersions: [v1], operations: [CREATE], resources: ['*']}], " + more + "}]}")));
   }
 
   private Review map() {
@@ -147,7 +149,7 @@ final class WebhooksTest {
     configure("c", "three", "matchConditions: [{name: c, expression: \"request.name == 'a'\"}]");
     new ValidatingWebhooks(webhooks, this::call).check(map());
     assertEquals(List.of("three {\"a\":\"b\"}"), called);
-    webhooks.remove(Yaml.object("{metadata: {name: c}}"));
+    webhooks.remove(ApiObject.of(Yaml.object("{metadata: {name: c}}")));
     new ValidatingWebhooks(webhooks, this::call).check(map());
     assertTrue(called.size() == 1, "nobody else has asked for it");
   }
@@ -170,7 +172,10 @@ final class WebhooksTest {
     var configuration = Yaml.object("{webhooks: [{matchConditions: [{expression: \"request.nme == 'b'\"}]}]}");
     assertEquals("webhooks[0].matchConditions[0].expression: Invalid value: \"request.nme == 'b'\": compilation failed:"
         + " ERROR: <input>:1:8: undefined field 'nme'", ExpressionCheck.ofWebhooks(
-            configuration, MissingNode.getInstance(), Release.LATEST).getFirst().text().lines().findFirst().orElse(""));
-    assertEquals(List.of(), ExpressionCheck.ofWebhooks(configuration, configuration.deepCopy(), Release.LATEST));
+            ApiObject.of(configuration), ApiObject.of(MissingNode.getInstance()), Release.LATEST)
+        .getFirst().text().lines().findFirst().orElse(""));
+    assertEquals(List.of(),
+        ExpressionCheck.ofWebhooks(ApiObject.of(
+            configuration), ApiObject.of(configuration.deepCopy()), Release.LATEST));
   }
 }

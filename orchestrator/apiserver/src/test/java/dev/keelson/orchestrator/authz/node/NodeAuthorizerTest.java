@@ -12,6 +12,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.Decision;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,8 +53,8 @@ class NodeAuthorizerTest {
 
   @BeforeEach
   void putThingsThere() {
-    index.putPod(pod);
-    index.putVolume(yaml("""
+    index.putPod(Pod.of(pod));
+    index.putVolume(PersistentVolume.of(yaml("""
         metadata: {name: pv1}
         spec:
           claimRef: {namespace: shop, name: data}
@@ -58,13 +62,14 @@ class NodeAuthorizerTest {
             nodeStageSecretRef: {namespace: storage, name: stage}
             nodeExpandSecretRef: {namespace: storage, name: expand}
             controllerPublishSecretRef: {namespace: storage, name: cloud}
-        """));
-    index.putVolume(yaml("""
+        """)));
+    index.putVolume(PersistentVolume.of(yaml("""
         metadata: {name: share}
         spec: {claimRef: {namespace: shop, name: p-scratch}, azureFile: {secretName: azure, shareName: s}}
-        """));
-    index.putVolume(yaml("{metadata: {name: pv2}, spec: {claimRef: {namespace: shop, name: other}}}"));
-    index.putAttachment(yaml("{metadata: {name: va}, spec: {nodeName: north}}"));
+        """)));
+    index.putVolume(PersistentVolume.of(
+        yaml("{metadata: {name: pv2}, spec: {claimRef: {namespace: shop, name: other}}}")));
+    index.putAttachment(VolumeAttachment.of(yaml("{metadata: {name: va}, spec: {nodeName: north}}")));
   }
 
   @ParameterizedTest
@@ -128,8 +133,8 @@ class NodeAuthorizerTest {
 
   @Test
   void a_node_manages_the_slices_with_its_name() {
-    index.putSlice(yaml("{metadata: {name: own}, spec: {nodeName: north}}"));
-    index.putSlice(yaml("{metadata: {name: other}, spec: {nodeName: south}}"));
+    index.putSlice(ResourceSlice.of(yaml("{metadata: {name: own}, spec: {nodeName: north}}")));
+    index.putSlice(ResourceSlice.of(yaml("{metadata: {name: other}, spec: {nodeName: south}}")));
     assertTrue(may("delete resourceslices.resource.k8s.io /own"));
     assertFalse(may("delete resourceslices.resource.k8s.io /other"));
     var all = attributes(NORTH, "deletecollection resourceslices.resource.k8s.io /");
@@ -140,7 +145,7 @@ class NodeAuthorizerTest {
   @Test
   void a_pod_that_has_ended_is_still_its_nodes() {
     pod.putObject("status").put("phase", "Failed");
-    index.putPod(pod);
+    index.putPod(Pod.of(pod));
     assertTrue(may("get pods shop/p"));
     assertFalse(may("get secrets shop/mounted"));
   }
@@ -157,14 +162,14 @@ class NodeAuthorizerTest {
   void what_no_pod_uses_any_more_is_closed_again() {
     var second = pod.deepCopy();
     second.withObject("/metadata").put("name", "q");
-    index.putPod(second);
-    index.removePod(pod);
+    index.putPod(Pod.of(second));
+    index.removePod(Pod.of(pod));
     assertTrue(may("get secrets shop/mounted"), "the second one uses it");
     second.putObject("status").put("phase", "Succeeded");
-    index.putPod(second);
+    index.putPod(Pod.of(second));
     assertFalse(may("get secrets shop/mounted"), "it has ended");
     pod.withObject("/metadata/annotations").put("kubernetes.io/config.mirror", "x");
-    index.putPod(pod);
+    index.putPod(Pod.of(pod));
     assertFalse(may("get secrets shop/mounted"), "a mirror");
   }
 
@@ -172,7 +177,7 @@ class NodeAuthorizerTest {
   void a_pod_that_changes_keeps_what_it_still_uses() {
     var changed = pod.deepCopy();
     changed.withObject("/spec").remove("imagePullSecrets");
-    index.putPod(changed);
+    index.putPod(Pod.of(changed));
     assertFalse(may("get secrets shop/pull"));
     assertTrue(may("get secrets shop/mounted"));
   }

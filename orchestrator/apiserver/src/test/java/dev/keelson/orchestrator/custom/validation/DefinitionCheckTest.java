@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +29,8 @@ final class DefinitionCheckTest {
   }
 
   private static List<String> paths(JsonNode definition, JsonNode old, Release release) {
-    return DefinitionCheck.errors(definition, old, release).stream().map(FieldError::path)
+    return DefinitionCheck.errors(CustomResourceDefinition.of(definition), CustomResourceDefinition.of(old),
+        release).stream().map(FieldError::path)
         .map(path -> path.replace("spec.validation.openAPIV3Schema.properties", "")).toList();
   }
 
@@ -105,6 +108,7 @@ final class DefinitionCheckTest {
       """)
   void values_are_checked_as_the_release_does(Release release, String keyword, String value, int errors) {
     assertEquals(errors,
-        new SchemaCheck(Yaml.node("{" + keyword + "}"), release).errors(Yaml.node(value), NOTHING).size());
+        new SchemaCheck(JSONSchemaProps.of(Yaml.node("{" + keyword + "}")), release)
+            .errors(Yaml.node(value), NOTHING).size());
   }
 }

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.apply.ManagedObject;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,13 +74,14 @@ final class ObjectCheckTest {
 
   @Test
   void the_largest_integer_cannot_be_rounded_up_in_an_update() {
-    var check = new ObjectCheck(Yaml.node("{type: integer}"), Release.LATEST);
+    var check = new ObjectCheck(JSONSchemaProps.of(Yaml.node("{type: integer}")), Release.LATEST);
     assertEquals(1, check.errors(DoubleNode.valueOf(0x1p63), LongNode.valueOf(Long.MAX_VALUE)).size());
   }
 
   /** The fields that the errors name, for an object with one field. */
   private static String fields(String schema, String value) {
-    return new ObjectCheck(Yaml.node("{type: object, properties: {a: " + schema + "}}"), Release.LATEST)
+    return new ObjectCheck(
+        JSONSchemaProps.of(Yaml.node("{type: object, properties: {a: " + schema + "}}")), Release.LATEST)
         .errors(ManagedObject.json("{a: " + value + "}"), MissingNode.getInstance()).stream().map(FieldError::path)
         .collect(Collectors.joining(" "));
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,8 @@ final class StructureTest {
   }
 
   private static List<String> errors(JsonNode definition, JsonNode old) {
-    return DefinitionCheck.errors(definition, old, Release.V1_32).stream().map(FieldError::text)
+    return DefinitionCheck.errors(CustomResourceDefinition.of(definition), CustomResourceDefinition.of(old),
+        Release.V1_32).stream().map(FieldError::text)
         .map(text -> text.lines().findFirst().orElseThrow().replace(PATH, "").replace(ADVICE, "")
             .replaceFirst("apiextensions.ValidationRule\\{.*}:", "RULE:")).toList();
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import org.junit.jupiter.api.Test;
 
 final class ContainerChoiceTest {
@@ -15,17 +16,17 @@ final class ContainerChoiceTest {
 
   @Test
   void the_only_container_need_not_be_named() {
-    assertEquals("a", ContainerChoice.of(ONE, ""));
-    assertEquals("i", ContainerChoice.of(MORE, "i"));
+    assertEquals("a", ContainerChoice.of(Pod.of(ONE), ""));
+    assertEquals("i", ContainerChoice.of(Pod.of(MORE), "i"));
   }
 
   @Test
   void one_of_several_must_be_named() {
-    var refusal = assertThrows(Refusal.class, () -> ContainerChoice.of(MORE, ""));
+    var refusal = assertThrows(Refusal.class, () -> ContainerChoice.of(Pod.of(MORE), ""));
     assertEquals("a container name must be specified for pod p, choose one of: [a b]"
         + " or one of the init containers: [i]", refusal.text());
     assertEquals("container x is not valid for pod p",
-        assertThrows(Refusal.class, () -> ContainerChoice.of(ONE, "x")).text());
+        assertThrows(Refusal.class, () -> ContainerChoice.of(Pod.of(ONE), "x")).text());
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.Trees;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.relay.Dialer;
 import dev.keelson.orchestrator.relay.Relay;
+import dev.keelson.orchestrator.types.core.v1.EndpointSubset;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class ProxyEndpointsTest {
 
   private Optional<String> first(String... addresses) {
     var all = Trees.json("{'addresses':[" + String.join(",", addresses) + "]}");
-    return proxies.firstPod(all.path("addresses"), "ns");
+    return proxies.firstPod(EndpointSubset.of(all).addresses(), "ns");
   }
 
   @Test

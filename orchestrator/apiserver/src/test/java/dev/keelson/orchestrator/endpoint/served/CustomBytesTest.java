@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.custom.Definition;
 import dev.keelson.orchestrator.custom.Establishment;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.schema.Schema;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
@@ -26,7 +27,8 @@ final class CustomBytesTest {
              schema: {openAPIV3Schema: {type: object, properties: {a: {type: string, default: b}}}}}
         """);
     var resource = Definition.resources(
-        Establishment.of(definition, List.of(), "2026-01-01T00:00:00Z"), Schema.load()).getFirst();
+        Establishment.of(CustomResourceDefinition.of(definition), List.of(), "2026-01-01T00:00:00Z"),
+        Schema.load()).getFirst();
     var bytes = new CustomBytes(resource, resource.custom().orElseThrow());
     Function<String, String> cached = version -> Yaml.node(new String(bytes.apply(
         ("{\"apiVersion\":\"example.com/" + version + "\",\"kind\":\"Thing\"}").getBytes(StandardCharsets.UTF_8)),

@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.cel.type;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.cel.common.types.SimpleType;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Derives CEL types from an OpenAPI schema (apiserver's cel/common.SchemaDeclType). Expressions cannot access values
@@ -17,7 +19,7 @@ public final class SchemaTypes {
 
   private static final long TEXT_MAX = REQUEST_MAX - 2;
   private static final int UTF_8_MAX = 4;
-  private static final JsonNode TEXT = JsonNodeFactory.instance.objectNode().put("type", "string");
+  private static final JSONSchemaProps TEXT = JSONSchemaProps.empty().setType("string");
 
   private SchemaTypes() {}
 
@@ -25,19 +27,18 @@ public final class SchemaTypes {
    * The type of a value.
    *
    * @param name for an object; those in it are named after it
-   * @param schema JSONSchemaProps
    * @param whole whether it is an object of the API, with kind and metadata
    */
-  public static Optional<Declared> of(String name, JsonNode schema, boolean whole) {
-    if (schema.path("x-kubernetes-int-or-string").asBoolean()) {
+  public static Optional<Declared> of(String name, JSONSchemaProps schema, boolean whole) {
+    if (schema.xKubernetesIntOrString()) {
       return Optional.of(Declared.simple(SimpleType.DYN, TEXT_MAX, 1));
     }
-    return switch (schema.path("type").asText()) {
-      case "array" -> part(name + ".@idx", schema.path("items"))
-          .map(item -> Declared.list(item, limit(schema, "maxItems", TEXT_MAX / (item.least() + 1))));
-      case "object" -> schema.path("additionalProperties").isObject() && !whole
-          ? part(name + ".@elem", schema.path("additionalProperties"))
-              .map(item -> Declared.map(item, limit(schema, "maxProperties", TEXT_MAX / (item.least() + 6))))
+    return switch (schema.type()) {
+      case "array" -> part(name + ".@idx", JSONSchemaProps.of(schema.items()))
+          .map(item -> Declared.list(item, limit(schema.maxItems(), TEXT_MAX / (item.least() + 1))));
+      case "object" -> schema.additionalProperties().isObject() && !whole
+          ? part(name + ".@elem", JSONSchemaProps.of(schema.additionalProperties()))
+              .map(item -> Declared.map(item, limit(schema.maxProperties(), TEXT_MAX / (item.least() + 6))))
           : Optional.of(object(name, whole ? withMetadata(schema) : schema));
       case "string" -> Optional.of(text(schema));
       case "boolean" -> Optional.of(Declared.BOOL);
@@ -47,24 +48,24 @@ public final class SchemaTypes {
     };
   }
 
-  private static Optional<Declared> part(String name, JsonNode schema) {
-    return of(name, schema, schema.path("x-kubernetes-embedded-resource").asBoolean());
+  private static Optional<Declared> part(String name, JSONSchemaProps schema) {
+    return of(name, schema, schema.xKubernetesEmbeddedResource());
   }
 
-  private static long limit(JsonNode schema, String keyword, long otherwise) {
-    return schema.has(keyword) ? Math.max(0, schema.path(keyword).asLong()) : otherwise;
+  private static long limit(OptionalLong given, long otherwise) {
+    return given.isPresent() ? Math.max(0, given.getAsLong()) : otherwise;
   }
 
-  private static Declared object(String name, JsonNode schema) {
+  private static Declared object(String name, JSONSchemaProps schema) {
     var fields = new HashMap<String, Declared>();
     long least = 2;
-    for (var property : schema.path("properties").properties()) {
+    for (var property : schema.properties().entrySet()) {
       var field = Identifiers.expressible(property.getKey());
       var type = part(name + "." + field.orElse("@"), property.getValue());
       if (type.isPresent()) {
         field.ifPresent(known -> fields.put(known, type.get()));
-        boolean required = !property.getValue().has("default") && schema.path("required").valueStream()
-            .anyMatch(each -> each.asText().equals(property.getKey()));
+        boolean required = property.getValue().defaultValue().isMissingNode()
+            && schema.required().contains(property.getKey());
         least += required ? property.getKey().length() + type.get().least() + 4 : 0;
       }
     }
@@ -72,37 +73,29 @@ public final class SchemaTypes {
   }
 
   /** Rules of a whole object may always use its kind and its name; what else its metadata has they do not see. */
-  private static JsonNode withMetadata(JsonNode schema) {
-    var given = schema.path("properties");
-    if (given.path("metadata").path("properties").has("generateName")) {
+  private static JSONSchemaProps withMetadata(JSONSchemaProps schema) {
+    if (schema.properties().getOrZero("metadata").properties().containsKey("generateName")) {
       return schema;
     }
-    var properties = JsonNodeFactory.instance.objectNode();
-    given.properties().forEach(property -> properties.set(property.getKey(), property.getValue()));
-    properties.set("kind", TEXT);
-    properties.set("apiVersion", TEXT);
-    var metadata = properties.putObject("metadata").put("type", "object").putObject("properties");
-    metadata.set("name", TEXT);
-    metadata.set("generateName", TEXT);
-    var whole = JsonNodeFactory.instance.objectNode();
-    whole.set("properties", properties);
-    return whole.set("required", schema.path("required").isArray() ? schema.path("required") : whole.arrayNode());
+    var metadata = JSONSchemaProps.empty().setType("object").setProperties(Map.of("name", TEXT, "generateName", TEXT));
+    var whole = JSONSchemaProps.empty().setProperties(schema.properties()).setRequired(schema.required());
+    whole.editProperties().putAll(Map.of("kind", TEXT, "apiVersion", TEXT, "metadata", metadata));
+    return whole;
   }
 
-  private static Declared text(JsonNode schema) {
-    return switch (schema.path("format").asText()) {
-      case "byte" -> Declared.simple(SimpleType.BYTES, limit(schema, "maxLength", TEXT_MAX), 2);
+  private static Declared text(JSONSchemaProps schema) {
+    return switch (schema.format()) {
+      case "byte" -> Declared.simple(SimpleType.BYTES, limit(schema.maxLength(), TEXT_MAX), 2);
       case "duration" -> Declared.simple(SimpleType.DURATION, 32, 3);
       case "date" -> Declared.simple(SimpleType.TIMESTAMP, 12, 12);
       case "date-time" -> Declared.simple(SimpleType.TIMESTAMP, 32, 21);
-      default -> Declared.simple(SimpleType.STRING, schema.has("maxLength")
-          ? limit(schema, "maxLength", 0) * UTF_8_MAX
-          : longest(schema.path("enum")), 2);
+      default -> Declared.simple(SimpleType.STRING, schema.hasMaxLength()
+          ? limit(schema.maxLength(), 0) * UTF_8_MAX
+          : longest(schema.enumValue()), 2);
     };
   }
 
-  private static long longest(JsonNode choices) {
-    return choices.isEmpty() ? TEXT_MAX
-        : choices.valueStream().mapToLong(choice -> choice.asText().length()).max().orElse(0);
+  private static long longest(List<JsonNode> choices) {
+    return choices.stream().mapToLong(choice -> choice.asText().length()).max().orElse(TEXT_MAX);
   }
 }

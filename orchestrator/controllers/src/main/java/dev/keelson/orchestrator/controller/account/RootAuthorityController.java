@@ -1,26 +1,25 @@
 package dev.keelson.orchestrator.controller.account;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.RootCertificates;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates the ConfigMap with the API's CA certificate in every namespace. Keys are namespaces. */
 public final class RootAuthorityController implements Controller {
   private final ApiClient client;
-  private final Indexer namespaces;
-  private final Indexer configMaps;
+  private final Lister<Namespace> namespaces;
+  private final Lister<ConfigMap> configMaps;
   private final Supplier<String> authority;
 
   /**
@@ -30,8 +29,8 @@ public final class RootAuthorityController implements Controller {
    */
   public RootAuthorityController(ControllerContext context, Supplier<String> authority) {
     this.client = context.client();
-    this.namespaces = context.informers().of(ResourceTypes.NAMESPACES);
-    this.configMaps = context.informers().of(ResourceTypes.CONFIG_MAPS);
+    this.namespaces = context.informers().of(Namespace.TYPE);
+    this.configMaps = context.informers().of(ConfigMap.TYPE);
     this.authority = authority;
   }
 
@@ -42,37 +41,36 @@ public final class RootAuthorityController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.NAMESPACES);
-    sources.on(ResourceTypes.CONFIG_MAPS, map -> Metadata.name(map).equals(RootCertificates.NAME)
-        ? Stream.of(ObjectKey.of(Metadata.namespace(map))) : Stream.empty());
+    sources.onEach(Namespace.TYPE);
+    sources.on(ConfigMap.TYPE, map -> map.name().equals(RootCertificates.NAME)
+        ? Stream.of(ObjectKey.of(map.namespace())) : Stream.empty());
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    if (namespaces.get(key).filter(namespace -> !Metadata.isDeleting(namespace)).isEmpty()) {
+    if (namespaces.get(key).filter(namespace -> !namespace.isDeleting()).isEmpty()) {
       return Outcome.SETTLED;
     }
-    var wanted = RootCertificates.of(key.name(), authority.get());
+    var wanted = RootCertificates.configMap(key.name(), authority.get());
     var there = configMaps.get(new ObjectKey(key.name(), RootCertificates.NAME));
     if (there.isEmpty()) {
       create(key.name(), wanted);
     } else if (!isRight(there.get(), wanted)) {
-      var repaired = there.get().deepCopy();
-      repaired.set("data", wanted.path("data"));
-      Metadata.of(repaired).set("annotations", wanted.path("metadata").path("annotations"));
-      client.update(ResourceTypes.CONFIG_MAPS, repaired);
+      var repaired = there.get().copy();
+      repaired.setData(wanted.data());
+      repaired.editMetadata().setAnnotations(wanted.metadata().annotations());
+      client.update(ConfigMap.TYPE, repaired);
     }
     return Outcome.SETTLED;
   }
 
-  private static boolean isRight(ObjectNode map, ObjectNode wanted) {
-    return map.path("data").equals(wanted.path("data"))
-        && map.path("metadata").path("annotations").equals(wanted.path("metadata").path("annotations"));
+  private static boolean isRight(ConfigMap map, ConfigMap wanted) {
+    return map.data().equals(wanted.data()) && map.metadata().annotations().equals(wanted.metadata().annotations());
   }
 
-  private void create(String namespace, ObjectNode map) {
+  private void create(String namespace, ConfigMap map) {
     try {
-      client.create(ResourceTypes.CONFIG_MAPS, namespace, map);
+      client.create(ConfigMap.TYPE, namespace, map);
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.ALREADY_EXISTS && !refusal.isNamespaceTerminating()) {
         throw refusal;

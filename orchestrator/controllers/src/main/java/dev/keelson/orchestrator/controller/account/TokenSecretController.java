@@ -1,17 +1,16 @@
 package dev.keelson.orchestrator.controller.account;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.account.TokenSecretPlan.Step;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,8 +25,8 @@ public final class TokenSecretController implements Controller {
   }
 
   private final ApiClient client;
-  private final Indexer secrets;
-  private final Indexer accounts;
+  private final Lister<Secret> secrets;
+  private final Lister<ServiceAccount> accounts;
   private final Supplier<String> authority;
   private final TokenSigner signer;
 
@@ -38,8 +37,8 @@ public final class TokenSecretController implements Controller {
    */
   public TokenSecretController(ControllerContext context, Supplier<String> authority, TokenSigner signer) {
     this.client = context.client();
-    this.secrets = context.informers().of(ResourceTypes.SECRETS);
-    this.accounts = context.informers().of(ResourceTypes.SERVICE_ACCOUNTS);
+    this.secrets = context.informers().of(Secret.TYPE);
+    this.accounts = context.informers().of(ServiceAccount.TYPE);
     this.authority = authority;
     this.signer = signer;
   }
@@ -51,33 +50,31 @@ public final class TokenSecretController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.SECRETS,
+    sources.on(Secret.TYPE,
         secret -> TokenSecretPlan.isToken(secret) ? Stream.of(ObjectKey.of(secret)) : Stream.empty());
-    sources.on(ResourceTypes.SERVICE_ACCOUNTS, account -> secrets.inNamespace(Metadata.namespace(account)).stream()
+    sources.on(ServiceAccount.TYPE, account -> secrets.inNamespace(account.namespace()).stream()
         .filter(secret -> TokenSecretPlan.isToken(secret)
-            && TokenSecretPlan.accountName(secret).equals(Metadata.name(account)))
+            && TokenSecretPlan.accountName(secret).equals(account.name()))
         .map(ObjectKey::of));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    secrets.get(key).filter(secret -> TokenSecretPlan.isToken(secret) && !Metadata.isDeleting(secret))
-        .ifPresent(secret -> {
+    secrets.get(key).filter(secret -> TokenSecretPlan.isToken(secret) && !secret.isDeleting()).ifPresent(secret -> {
           switch (step(secret)) {
             case Step.Nothing _ -> { }
-            case Step.Write(var desired) -> client.update(ResourceTypes.SECRETS, desired);
-            case Step.Delete _ -> client.delete(
-                ResourceTypes.SECRETS, key, Deletion.background().ifUid(Metadata.uid(secret)));
+            case Step.Write(var desired) -> client.update(Secret.TYPE, desired);
+            case Step.Delete _ -> client.delete(Secret.TYPE, key, Deletion.background().ifUid(secret.uid()));
           }
         });
     return Outcome.SETTLED;
   }
 
-  private Step step(ObjectNode secret) {
-    var key = new ObjectKey(Metadata.namespace(secret), TokenSecretPlan.accountName(secret));
+  private Step step(Secret secret) {
+    var key = new ObjectKey(secret.namespace(), TokenSecretPlan.accountName(secret));
     // Only the server can confirm that an account is gone: the informer may have received the secret first.
-    var account = accounts.get(key).or(() -> client.find(ResourceTypes.SERVICE_ACCOUNTS, key));
+    var account = accounts.get(key).or(() -> client.find(ServiceAccount.TYPE, key));
     return TokenSecretPlan.step(secret, account, authority.get(), () -> signer.sign(key.namespace(), key.name(),
-        account.map(Metadata::uid).orElse(""), Metadata.name(secret)));
+        account.map(ServiceAccount::uid).orElse(""), secret.name()));
   }
 }

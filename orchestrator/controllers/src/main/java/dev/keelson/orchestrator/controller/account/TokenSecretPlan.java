@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.controller.account;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -20,17 +19,17 @@ final class TokenSecretPlan {
     /** Its account is gone, or another of the same name has come. */
     record Delete() implements Step {}
 
-    record Write(ObjectNode secret) implements Step {}
+    record Write(Secret secret) implements Step {}
   }
 
   private TokenSecretPlan() {}
 
-  static boolean isToken(ObjectNode secret) {
-    return secret.path("type").asText("").equals(TYPE) && !accountName(secret).isEmpty();
+  static boolean isToken(Secret secret) {
+    return secret.type().equals(TYPE) && !accountName(secret).isEmpty();
   }
 
-  static String accountName(ObjectNode secret) {
-    return annotation(secret, ACCOUNT_NAME);
+  static String accountName(Secret secret) {
+    return secret.annotation(ACCOUNT_NAME);
   }
 
   /**
@@ -40,29 +39,21 @@ final class TokenSecretPlan {
    * @param authority by which the API is known, in PEM
    * @param token makes one
    */
-  static Step step(ObjectNode secret, Optional<ObjectNode> account, String authority, Supplier<String> token) {
-    var uid = annotation(secret, ACCOUNT_UID);
-    if (account.isEmpty() || !(uid.isEmpty() || uid.equals(Metadata.uid(account.get())))) {
+  static Step step(Secret secret, Optional<ServiceAccount> account, String authority, Supplier<String> token) {
+    var uid = secret.annotation(ACCOUNT_UID);
+    if (account.isEmpty() || !(uid.isEmpty() || uid.equals(account.get().uid()))) {
       return new Step.Delete();
     }
-    var desired = secret.deepCopy();
-    Metadata.of(desired).withObjectProperty("annotations").put(ACCOUNT_UID, Metadata.uid(account.get()));
-    var data = desired.withObjectProperty("data");
-    data.put("ca.crt", base64(authority));
-    if (data.path("namespace").asText("").isEmpty()) {
-      data.put("namespace", base64(Metadata.namespace(secret)));
+    var desired = secret.copy();
+    desired.editMetadata().editAnnotations().put(ACCOUNT_UID, account.get().uid());
+    var data = desired.editData();
+    data.put("ca.crt", authority.getBytes(StandardCharsets.UTF_8));
+    if (data.getOrZero("namespace").length == 0) {
+      data.put("namespace", secret.namespace().getBytes(StandardCharsets.UTF_8));
     }
-    if (data.path("token").asText("").isEmpty()) {
-      data.put("token", base64(token.get()));
+    if (data.getOrZero("token").length == 0) {
+      data.put("token", token.get().getBytes(StandardCharsets.UTF_8));
     }
     return desired.equals(secret) ? new Step.Nothing() : new Step.Write(desired);
-  }
-
-  private static String annotation(ObjectNode secret, String key) {
-    return secret.path("metadata").path("annotations").path(key).asText("");
-  }
-
-  private static String base64(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,21 +1,24 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.AttachedVolume;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,8 +47,8 @@ public final class AttachDetachController implements Controller {
   private final EventRecorder events;
   private final InstantSource clock;
   private final boolean forceOnTimeout;
-  private final Indexer nodes;
-  private final Indexer attachments;
+  private final Lister<Node> nodes;
+  private final Lister<VolumeAttachment> attachments;
   private final Demands demands;
   private final Attacher attacher;
   /** Only for nodes that have or need attachments. */
@@ -59,7 +62,7 @@ public final class AttachDetachController implements Controller {
   }
 
   /** One view of a node, from the caches or from the server, and the plan for it. */
-  private record Pass(Optional<ObjectNode> object, NodeVolumes node, List<Attachment> attachments, AttachPlan plan) {
+  private record Pass(Optional<Node> object, NodeVolumes node, List<Attachment> attachments, AttachPlan plan) {
     boolean changesStatus() {
       return !plan.attached().equals(node.attached());
     }
@@ -75,8 +78,8 @@ public final class AttachDetachController implements Controller {
     client = context.client();
     events = context.events();
     clock = context.clock();
-    nodes = context.informers().of(ResourceTypes.NODES);
-    attachments = context.informers().of(ResourceTypes.VOLUME_ATTACHMENTS);
+    nodes = context.informers().of(Node.TYPE);
+    attachments = context.informers().of(VolumeAttachment.TYPE);
     demands = new Demands(context.informers());
     attacher = new Attacher(client, attachments, demands);
   }
@@ -89,27 +92,27 @@ public final class AttachDetachController implements Controller {
   @Override
   public void watch(Sources sources) {
     wakeAfter = sources::wakeAfter;
-    sources.on(ResourceTypes.PODS, (before, after) -> {
+    sources.on(Pod.TYPE, (before, after) -> {
       var was = before.flatMap(Demands::nodeOf);
       var is = after.flatMap(Demands::nodeOf);
       if (!was.equals(is)) {
         is.or(() -> was).map(ObjectKey::of).ifPresent(sources::wake);
       }
     });
-    sources.on(ResourceTypes.NODES, (before, after) -> {
+    sources.on(Node.TYPE, (before, after) -> {
       if (!before.map(NodeVolumes::of).equals(after.map(NodeVolumes::of))) {
         after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
       }
     });
-    sources.on(ResourceTypes.VOLUME_ATTACHMENTS, (before, after) -> {
-      after.or(() -> before).ifPresent(attachment -> sources.wake(ObjectKey.of(new Attachment(attachment).node())));
+    sources.on(VolumeAttachment.TYPE, (before, after) -> {
+      after.or(() -> before).ifPresent(attachment -> sources.wake(ObjectKey.of(attachment.spec().nodeName())));
       if (after.isEmpty()) {
         waiting.forEach(sources::wake);
       }
     });
-    sources.on(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, (_, _) -> waiting.forEach(sources::wake));
-    sources.on(ResourceTypes.PERSISTENT_VOLUMES, (_, _) -> waiting.forEach(sources::wake));
-    sources.on(ResourceTypes.CSI_DRIVERS, (before, after) -> {
+    sources.on(PersistentVolumeClaim.TYPE, (_, _) -> waiting.forEach(sources::wake));
+    sources.on(PersistentVolume.TYPE, (_, _) -> waiting.forEach(sources::wake));
+    sources.on(CSIDriver.TYPE, (before, after) -> {
       if (Demands.requiresAttachment(before) != Demands.requiresAttachment(after)) {
         nodes.all().stream().map(ObjectKey::of).forEach(sources::wake);
       }
@@ -127,7 +130,7 @@ public final class AttachDetachController implements Controller {
     var pass = plan(name, nodes.get(key), needed, existing);
     if (pass.changesStatus() || !pass.plan().detach().isEmpty()) {
       // The node may have begun to mount, or a detachment may have begun, since the caches were updated.
-      var current = client.find(ResourceTypes.NODES, key);
+      var current = client.find(Node.TYPE, key);
       pass = plan(name, current, needed, current.map(node -> confirmed(existing, node)).orElse(existing));
     }
     var warnings = new Warnings(events, memories.getOrDefault(name, Memory.NONE).warnings());
@@ -148,7 +151,7 @@ public final class AttachDetachController implements Controller {
     return execute(key, pass, needed.complete(), warnings);
   }
 
-  private Pass plan(String name, Optional<ObjectNode> object, Demands.OnNode needed, List<Attachment> existing) {
+  private Pass plan(String name, Optional<Node> object, Demands.OnNode needed, List<Attachment> existing) {
     var memory = memories.getOrDefault(name, Memory.NONE);
     var node = object.map(NodeVolumes::of).orElseGet(() -> NodeVolumes.deleted(name, memory.inUse()));
     return new Pass(object, node, existing,
@@ -156,11 +159,11 @@ public final class AttachDetachController implements Controller {
   }
 
   /** Reads again those attachments that the node does not list yet, or no longer. */
-  private List<Attachment> confirmed(List<Attachment> cached, ObjectNode object) {
+  private List<Attachment> confirmed(List<Attachment> cached, Node object) {
     var node = NodeVolumes.of(object);
     var listed = node.byAttachment(node.attached());
     return cached.stream().flatMap(each -> !each.isAttached() || listed.containsKey(each.name()) ? Stream.of(each)
-        : client.find(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of(each.name())).map(Attachment::new).stream())
+        : client.find(VolumeAttachment.TYPE, ObjectKey.of(each.name())).map(Attachment::new).stream())
         .toList();
   }
 
@@ -170,14 +173,13 @@ public final class AttachDetachController implements Controller {
    */
   private void writeStatus(Pass pass, Collection<Demand> needed) {
     var node = pass.object().orElseThrow();
-    var patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("metadata").put("resourceVersion", Metadata.resourceVersion(node));
-    var listed = patch.putObject("status").putArray("volumesAttached");
-    node.path("status").path("volumesAttached").valueStream()
-        .filter(volume -> !NodeVolumes.isCsi(volume.path("name").asText())).forEach(listed::add);
+    var patch = Node.empty();
+    patch.editMetadata().setResourceVersion(node.metadata().resourceVersion());
+    var listed = patch.editStatus().editVolumesAttached();
+    node.status().volumesAttached().stream().filter(volume -> !NodeVolumes.isCsi(volume.name())).forEach(listed::add);
     pass.plan().attached().stream().sorted()
-        .forEach(name -> listed.addObject().put("name", name).put("devicePath", ""));
-    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(patch).status());
+        .forEach(name -> listed.add(AttachedVolume.empty().setName(name).setDevicePath("")));
+    client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(patch).status());
     for (var demand : needed) {
       var volume = demand.volume().uniqueName();
       if (pass.plan().attached().contains(volume) && !pass.node().attached().contains(volume)) {
@@ -218,8 +220,8 @@ public final class AttachDetachController implements Controller {
   }
 
   private void detach(Attachment attachment, NodeVolumes node) {
-    boolean deleted = client.deleteIfThere(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of(attachment.name()),
-        Deletion.usual().ifUid(Metadata.uid(attachment.object())));
+    boolean deleted = client.deleteIfThere(VolumeAttachment.TYPE, ObjectKey.of(attachment.name()),
+        Deletion.usual().ifUid(attachment.object().uid()));
     var mounted = node.byAttachment(node.inUse()).get(attachment.name());
     if (deleted && mounted != null) {
       var message = "Detaching volume " + mounted + " from node " + node.name() + " by force: the node is "

@@ -1,12 +1,10 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +23,12 @@ final class Attacher {
   private static final int LABEL_LENGTH = 44;
 
   private final ApiClient client;
-  private final Indexer attachments;
+  private final Lister<VolumeAttachment> attachments;
   private final Demands demands;
   /** Held from the search for other attachments until the creation. */
   private final ReentrantLock exclusive = new ReentrantLock();
 
-  Attacher(ApiClient client, Indexer attachments, Demands demands) {
+  Attacher(ApiClient client, Lister<VolumeAttachment> attachments, Demands demands) {
     this.client = client;
     this.attachments = attachments;
     this.demands = demands;
@@ -40,7 +38,7 @@ final class Attacher {
   Optional<String> attach(Demand demand, String node) {
     var volume = demand.volume();
     if (!demand.isExclusive()) {
-      client.createIfAbsent(ResourceTypes.VOLUME_ATTACHMENTS, "", attachment(volume, node));
+      client.createIfAbsent(VolumeAttachment.TYPE, "", attachment(volume, node));
       return Optional.empty();
     }
     var holders = otherNodes(attachments.all().stream().filter(each -> isOf(each, volume)), node);
@@ -50,9 +48,9 @@ final class Attacher {
     return holders.isEmpty() ? Optional.empty() : Optional.of(conflict(demand, holders));
   }
 
-  private boolean isOf(ObjectNode attachment, CsiVolume volume) {
-    return attachment.path("spec").path("attacher").asText().equals(volume.driver()) && demands
-        .volumeOf(new Attachment(attachment)).filter(other -> other.handle().equals(volume.handle())).isPresent();
+  private boolean isOf(VolumeAttachment attachment, CsiVolume volume) {
+    return attachment.spec().attacher().equals(volume.driver())
+        && demands.volumeOf(attachment).filter(other -> other.handle().equals(volume.handle())).isPresent();
   }
 
   /** The cache may lack an attachment that this controller or its predecessor has just created. */
@@ -60,9 +58,9 @@ final class Attacher {
     exclusive.lock();
     try {
       var selection = new Selection("", VOLUME_LABEL + "=" + label(volume), "");
-      var holders = otherNodes(client.list(ResourceTypes.VOLUME_ATTACHMENTS, selection).items().stream(), node);
+      var holders = otherNodes(client.list(VolumeAttachment.TYPE, selection).stream(), node);
       if (holders.isEmpty()) {
-        client.createIfAbsent(ResourceTypes.VOLUME_ATTACHMENTS, "", attachment(volume, node));
+        client.createIfAbsent(VolumeAttachment.TYPE, "", attachment(volume, node));
       }
       return holders;
     } finally {
@@ -71,25 +69,22 @@ final class Attacher {
   }
 
   /** An attachment that has failed or is being deleted counts too: the disk may be attached until it is gone. */
-  private static List<String> otherNodes(Stream<ObjectNode> attachments, String node) {
-    return attachments.map(each -> new Attachment(each).node()).filter(other -> !other.equals(node)).distinct()
-        .toList();
+  private static List<String> otherNodes(Stream<VolumeAttachment> attachments, String node) {
+    return attachments.map(each -> each.spec().nodeName()).filter(other -> !other.equals(node)).distinct().toList();
   }
 
   private static String label(CsiVolume volume) {
     return volume.attachmentName("").substring(0, LABEL_LENGTH);
   }
 
-  private static ObjectNode attachment(CsiVolume volume, String node) {
-    var attachment = JsonNodeFactory.instance.objectNode();
-    attachment.putObject("metadata").put("name", volume.attachmentName(node))
-        .putObject("labels").put(VOLUME_LABEL, label(volume));
-    var source = attachment.putObject("spec").put("attacher", volume.driver()).put("nodeName", node)
-        .putObject("source");
+  private static VolumeAttachment attachment(CsiVolume volume, String node) {
+    var attachment = VolumeAttachment.empty();
+    attachment.editMetadata().setName(volume.attachmentName(node)).editLabels().put(VOLUME_LABEL, label(volume));
+    var source = attachment.editSpec().setAttacher(volume.driver()).setNodeName(node).editSource();
     if (volume.origin() == CsiVolume.Origin.INLINE) {
-      source.set("inlineVolumeSpec", volume.spec());
+      source.setInlineVolumeSpec(volume.volumeSpec());
     } else {
-      source.put("persistentVolumeName", volume.name());
+      source.setPersistentVolumeName(volume.name());
     }
     return attachment;
   }
@@ -98,8 +93,8 @@ final class Attacher {
   private String conflict(Demand demand, List<String> holders) {
     var users = holders.stream().map(node -> demands.on(node).byAttachment().get(demand.volume().attachmentName(node)))
         .filter(Objects::nonNull).flatMap(other -> other.pods().stream()).toList();
-    var namespaces = demand.pods().stream().map(Metadata::namespace).collect(Collectors.toSet());
-    var named = users.stream().filter(pod -> namespaces.equals(Set.of(Metadata.namespace(pod)))).map(Metadata::name)
+    var namespaces = demand.pods().stream().map(Pod::namespace).collect(Collectors.toSet());
+    var named = users.stream().filter(pod -> namespaces.equals(Set.of(pod.namespace()))).map(Pod::name)
         .sorted().toList();
     var parts = new ArrayList<String>();
     if (!named.isEmpty()) {

@@ -1,20 +1,15 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
+import dev.keelson.orchestrator.types.storage.v1.VolumeError;
 import java.util.regex.Pattern;
 
 /** Reads a VolumeAttachment. */
-record Attachment(ObjectNode object) {
+record Attachment(VolumeAttachment object) {
   private static final Pattern GENERATED = Pattern.compile("csi-[0-9a-f]{64}");
 
   String name() {
-    return Metadata.name(object);
-  }
-
-  String node() {
-    return object.path("spec").path("nodeName").asText("");
+    return object.name();
   }
 
   /** Users may create attachments under other names, and delete them themselves. */
@@ -23,15 +18,15 @@ record Attachment(ObjectNode object) {
   }
 
   boolean isDetaching() {
-    return Metadata.isDeleting(object);
+    return object.isDeleting();
   }
 
   boolean isAttached() {
-    return object.path("status").path("attached").asBoolean() && !isDetaching();
+    return object.status().attached() && !isDetaching();
   }
 
   /** The driver's last error in the current operation; missing if there is none. */
-  JsonNode error() {
-    return object.path("status").path(isDetaching() ? "detachError" : "attachError");
+  VolumeError error() {
+    return isDetaching() ? object.status().detachError() : object.status().attachError();
   }
 }

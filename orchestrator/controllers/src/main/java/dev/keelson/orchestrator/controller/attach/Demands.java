@@ -1,33 +1,34 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.volume.AzureVolumes;
-import dev.keelson.orchestrator.volume.ClaimView;
 import dev.keelson.orchestrator.volume.CsiVolume;
-import dev.keelson.orchestrator.volume.VolumeView;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds the volumes that pods need attached, from the caches. Any thread. */
 final class Demands {
-  private static final List<String> STATUSES =
-      List.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses");
-
-  private final Indexer pods;
-  private final Indexer claims;
-  private final Indexer volumes;
-  private final Indexer drivers;
+  private final Lister<Pod> pods;
+  private final Lister<PersistentVolumeClaim> claims;
+  private final Lister<PersistentVolume> volumes;
+  private final Lister<CSIDriver> drivers;
 
   /**
    * What the pods of one node need.
@@ -38,45 +39,47 @@ final class Demands {
   record OnNode(Map<String, Demand> byAttachment, boolean complete) {}
 
   Demands(Informers informers) {
-    pods = informers.of(ResourceTypes.PODS);
-    claims = informers.of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
-    volumes = informers.of(ResourceTypes.PERSISTENT_VOLUMES);
-    drivers = informers.of(ResourceTypes.CSI_DRIVERS);
+    pods = informers.of(Pod.TYPE);
+    claims = informers.of(PersistentVolumeClaim.TYPE);
+    volumes = informers.of(PersistentVolume.TYPE);
+    drivers = informers.of(CSIDriver.TYPE);
   }
 
   /** The node on which the pod may need attachments; empty if it needs none. Called for every change of a pod. */
-  static Optional<String> nodeOf(ObjectNode pod) {
-    for (var volume : pod.path("spec").path("volumes")) {
-      if (volume.has("persistentVolumeClaim") || volume.has("ephemeral") || AzureVolumes.isAzure(volume)) {
-        return Optional.of(Pods.nodeName(pod)).filter(node -> !node.isEmpty() && !isTerminated(pod));
+  static Optional<String> nodeOf(Pod pod) {
+    for (var volume : pod.spec().volumes()) {
+      if (volume.hasPersistentVolumeClaim() || volume.hasEphemeral() || AzureVolumes.isAzure(volume)) {
+        return Optional.of(pod.spec().nodeName()).filter(node -> !node.isEmpty() && !isTerminated(pod));
       }
     }
     return Optional.empty();
   }
 
-  private static boolean isTerminated(ObjectNode pod) {
-    return PodPhase.isEnded(pod) || (Metadata.isDeleting(pod) && STATUSES.stream()
-        .flatMap(field -> pod.path("status").path(field).valueStream()).map(status -> status.path("state"))
-        .allMatch(state -> state.has("terminated") || state.has("waiting")));
+  private static boolean isTerminated(Pod pod) {
+    var status = pod.status();
+    return PodPhases.isEnded(pod) || (pod.isDeleting()
+        && Stream.of(status.initContainerStatuses(), status.containerStatuses(), status.ephemeralContainerStatuses())
+            .flatMap(List::stream).map(ContainerStatus::state)
+            .allMatch(state -> state.hasTerminated() || state.hasWaiting()));
   }
 
   /** A driver without a CSIDriver object requires attachments. */
-  static boolean requiresAttachment(Optional<ObjectNode> driver) {
-    return driver.map(object -> object.path("spec").path("attachRequired").asBoolean(true)).orElse(true);
+  static boolean requiresAttachment(Optional<CSIDriver> driver) {
+    return driver.flatMap(object -> object.spec().attachRequired()).orElse(true);
   }
 
   OnNode on(String node) {
     var found = new TreeMap<String, Demand>();
     boolean complete = true;
     for (var pod : pods.onNode(node).stream().filter(each -> nodeOf(each).isPresent()).toList()) {
-      for (var source : pod.path("spec").path("volumes")) {
+      for (var source : pod.spec().volumes()) {
         Optional<CsiVolume> volume;
-        if (source.has("persistentVolumeClaim") || source.has("ephemeral")) {
+        if (source.hasPersistentVolumeClaim() || source.hasEphemeral()) {
           var bound = boundVolume(pod, source);
           complete &= bound.isPresent();
           volume = bound.flatMap(CsiVolume::ofValid);
         } else {
-          volume = CsiVolume.inlineValid(source, Metadata.namespace(pod));
+          volume = CsiVolume.inlineValid(source, pod.namespace());
         }
         volume.filter(each -> requiresAttachment(drivers.get(ObjectKey.of(each.driver())))).ifPresent(
             each -> found.merge(each.attachmentName(node), new Demand(each, List.of(pod)), Demand::plus));
@@ -86,16 +89,16 @@ final class Demands {
   }
 
   /** A claim can name any volume; only the volume's reference back to the claim proves that it may be used. */
-  private Optional<ObjectNode> boundVolume(ObjectNode pod, JsonNode source) {
-    return ClaimView.nameIn(pod, source).flatMap(name -> claims.get(new ObjectKey(Metadata.namespace(pod), name)))
-        .filter(claim -> !source.has("ephemeral") || OwnerReferences.controllerUid(claim).equals(Metadata.uid(pod)))
-        .map(ClaimView::new).filter(claim -> claim.phase().equals("Bound"))
-        .flatMap(claim -> volumes.get(ObjectKey.of(claim.volume()))
-            .filter(volume -> new VolumeView(volume).isFor(claim)));
+  private Optional<PersistentVolume> boundVolume(Pod pod, Volume source) {
+    return VolumeClaims.nameIn(pod, source).flatMap(name -> claims.get(new ObjectKey(pod.namespace(), name)))
+        .filter(claim -> !source.hasEphemeral() || OwnerReferences.controllerUid(claim).equals(pod.uid()))
+        .filter(claim -> claim.status().phase() == PersistentVolumeClaimPhase.BOUND)
+        .flatMap(claim -> volumes.get(ObjectKey.of(claim.spec().volumeName()))
+            .filter(volume -> PersistentVolumes.isFor(volume, claim)));
   }
 
   /** The volume of an attachment; empty if its PersistentVolume is gone. */
-  Optional<CsiVolume> volumeOf(Attachment attachment) {
-    return CsiVolume.attached(attachment.object(), name -> volumes.get(ObjectKey.of(name)));
+  Optional<CsiVolume> volumeOf(VolumeAttachment attachment) {
+    return CsiVolume.attached(attachment, name -> volumes.get(ObjectKey.of(name)));
   }
 }

@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.AttachedVolume;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.HashMap;
@@ -23,12 +21,12 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
 
   enum State { READY, NOT_READY, OUT_OF_SERVICE, DELETED }
 
-  static NodeVolumes of(ObjectNode node) {
-    var status = node.path("status");
-    return new NodeVolumes(Metadata.name(node), state(node),
-        node.path("metadata").path("annotations").has(VolumeAnnotations.MANAGED_ATTACH),
-        ofCsi(status.path("volumesInUse").valueStream()),
-        ofCsi(status.path("volumesAttached").valueStream().map(volume -> volume.path("name"))));
+  static NodeVolumes of(Node node) {
+    var status = node.status();
+    return new NodeVolumes(node.name(), state(node),
+        node.metadata().annotations().containsKey(VolumeAnnotations.MANAGED_ATTACH),
+        ofCsi(status.volumesInUse().stream()),
+        ofCsi(status.volumesAttached().stream().map(AttachedVolume::name)));
   }
 
   /** The machine may still run, and have mounted what it last reported. */
@@ -36,16 +34,15 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
     return new NodeVolumes(name, State.DELETED, false, lastInUse, Set.of());
   }
 
-  private static State state(ObjectNode node) {
-    if (node.path("spec").path("taints").valueStream()
-        .anyMatch(taint -> taint.path("key").asText().equals(OUT_OF_SERVICE))) {
+  private static State state(Node node) {
+    if (node.spec().taints().stream().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE))) {
       return State.OUT_OF_SERVICE;
     }
-    return Conditions.isTrue(node, "Ready") ? State.READY : State.NOT_READY;
+    return node.status().isTrue("Ready") ? State.READY : State.NOT_READY;
   }
 
-  private static Set<String> ofCsi(Stream<JsonNode> names) {
-    return names.map(JsonNode::asText).filter(NodeVolumes::isCsi).collect(Collectors.toUnmodifiableSet());
+  private static Set<String> ofCsi(Stream<String> names) {
+    return names.filter(NodeVolumes::isCsi).collect(Collectors.toUnmodifiableSet());
   }
 
   static boolean isCsi(String uniqueName) {

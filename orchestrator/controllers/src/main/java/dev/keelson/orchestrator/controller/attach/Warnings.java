@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -46,11 +44,11 @@ final class Warnings {
 
   /** Reports the driver's error, or its silence. Returns how long until that has to be checked again. */
   Optional<Duration> check(Attachment attachment, Optional<Demand> demand, Instant now) {
-    var error = attachment.error().path("message").asText("");
-    var time = attachment.error().path("time").asText("");
+    var error = attachment.error().message();
+    var time = attachment.error().timeText();
     if (attachment.isDetaching() && !error.isEmpty()) {
       warn(attachment.object(), "FailedDetachVolume",
-          "DetachVolume.Detach failed on node \"" + attachment.node() + "\" : " + error, time);
+          "DetachVolume.Detach failed on node \"" + attachment.object().spec().nodeName() + "\" : " + error, time);
     }
     if (demand.isEmpty() || attachment.isAttached()) {
       return Optional.empty();
@@ -60,8 +58,8 @@ final class Warnings {
           time);
       return Optional.empty();
     }
-    var began = Pods.time(attachment.object().path("metadata").path("deletionTimestamp"))
-        .or(() -> Pods.created(attachment.object())).orElse(now);
+    var began = attachment.object().metadata().deletionTimestamp()
+        .or(() -> attachment.object().metadata().creationTimestamp()).orElse(now);
     long timeouts = Duration.between(began, now).dividedBy(ATTACH_TIMEOUT);
     if (timeouts > 0) {
       var volume = demand.get().volume();
@@ -71,8 +69,8 @@ final class Warnings {
     return Optional.of(Duration.between(now, began.plus(ATTACH_TIMEOUT.multipliedBy(timeouts + 1))));
   }
 
-  private void warn(ObjectNode about, String reason, String message, String attempt) {
-    var warning = new Warning(Metadata.uid(about), message, attempt);
+  private void warn(ApiObject about, String reason, String message, String attempt) {
+    var warning = new Warning(about.uid(), message, attempt);
     if (current.add(warning) && !previous.contains(warning)) {
       events.record(about, EventType.WARNING, reason, message);
     }

@@ -1,14 +1,14 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.discovery.ScaledKinds;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 
 /** The controller of HorizontalPodAutoscalers. */
@@ -17,16 +17,16 @@ public final class AutoscaleController implements Controller {
   private static final Duration PERIOD = Duration.ofSeconds(15);
 
   private final ControllerContext context;
-  private final Indexer autoscalers;
+  private final Lister<HorizontalPodAutoscaler> autoscalers;
   private final Scales scales;
   private final Metrics metrics;
   private final Recommendations recommendations = new Recommendations();
 
   public AutoscaleController(ControllerContext context) {
     this.context = context;
-    autoscalers = context.informers().of(ResourceTypes.HORIZONTAL_POD_AUTOSCALERS);
+    autoscalers = context.informers().of(HorizontalPodAutoscaler.TYPE);
     var kinds = new ScaledKinds(context.client());
-    scales = new Scales(kinds, context.informers().of(ResourceTypes.PODS));
+    scales = new Scales(kinds, context.informers().of(Pod.TYPE));
     metrics = new Metrics(context, kinds);
   }
 
@@ -38,9 +38,9 @@ public final class AutoscaleController implements Controller {
   /** Its own status does not wake it: it looks again when the period is over. */
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.HORIZONTAL_POD_AUTOSCALERS, (before, after) -> {
-      var spec = after.map(object -> object.path("spec"));
-      if (before.isEmpty() || !before.map(object -> object.path("spec")).equals(spec)) {
+    sources.on(HorizontalPodAutoscaler.TYPE, (before, after) -> {
+      var spec = after.map(HorizontalPodAutoscaler::spec);
+      if (before.isEmpty() || !before.map(HorizontalPodAutoscaler::spec).equals(spec)) {
         after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
       }
     });
@@ -58,7 +58,7 @@ public final class AutoscaleController implements Controller {
     return Outcome.checkAgainAfter(PERIOD);
   }
 
-  private void size(ObjectKey key, ObjectNode autoscaler) {
+  private void size(ObjectKey key, HorizontalPodAutoscaler autoscaler) {
     new AutoscalerSync(context, scales, metrics, recommendations, key, autoscaler).run();
   }
 }

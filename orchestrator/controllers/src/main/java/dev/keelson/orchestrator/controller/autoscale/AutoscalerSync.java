@@ -1,16 +1,13 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscalerStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,19 +21,19 @@ final class AutoscalerSync {
   private final Metrics metrics;
   private final Recommendations recommendations;
   private final ObjectKey key;
-  private final ObjectNode autoscaler;
-  private final ObjectNode status;
+  private final HorizontalPodAutoscaler autoscaler;
+  private final HorizontalPodAutoscalerStatus status;
   private final Instant now;
 
   AutoscalerSync(ControllerContext context, Scales scales, Metrics metrics, Recommendations recommendations,
-      ObjectKey key, ObjectNode autoscaler) {
+      ObjectKey key, HorizontalPodAutoscaler autoscaler) {
     this.context = context;
     this.scales = scales;
     this.metrics = metrics;
     this.recommendations = recommendations;
     this.key = key;
     this.autoscaler = autoscaler;
-    this.status = autoscaler.path("status") instanceof ObjectNode last ? last.deepCopy() : autoscaler.objectNode();
+    this.status = autoscaler.status().copy();
     this.now = context.clock().instant();
   }
 
@@ -47,13 +44,13 @@ final class AutoscalerSync {
     var scale = scale();
     if (scale.isPresent()) {
       var desired = desired(scale.get());
-      status.put("currentReplicas", scale.get().current());
+      status.setCurrentReplicas(scale.get().current());
       desired.ifPresent(wanted -> follow(scale.get(), wanted));
     }
     write();
   }
 
-  private Optional<Scale> scale() {
+  private Optional<ScaleTarget> scale() {
     try {
       var scale = scales.read(key, autoscaler);
       putCondition("AbleToScale", "True", "SucceededGetScale",
@@ -68,9 +65,9 @@ final class AutoscalerSync {
   }
 
   /** Empty when it cannot be known. */
-  private Optional<Desired> desired(Scale scale) {
-    int least = autoscaler.path("spec").path("minReplicas").asInt(1);
-    int most = autoscaler.path("spec").path("maxReplicas").asInt();
+  private Optional<Desired> desired(ScaleTarget scale) {
+    int least = autoscaler.spec().minReplicas().orElse(1);
+    int most = autoscaler.spec().maxReplicas();
     int current = scale.wanted();
     if (current == 0 && least != 0) {
       putCondition("ScalingActive", "False", "ScalingDisabled",
@@ -86,7 +83,7 @@ final class AutoscalerSync {
     return measured(scale).map(reading -> limited(reading, current, least, most));
   }
 
-  private Optional<Metrics.Reading> measured(Scale scale) {
+  private Optional<Metrics.Reading> measured(ScaleTarget scale) {
     if (scale.selector().isEmpty()) {
       event(EventType.WARNING, "SelectorRequired", "selector is required");
       putCondition("ScalingActive", "False", "InvalidSelector", "the HPA target's scale is missing a selector");
@@ -100,7 +97,7 @@ final class AutoscalerSync {
       putCondition("ScalingActive", "False", "AmbiguousSelector", message);
       return Optional.empty();
     }
-    var rows = autoscaler.path("spec").path("metrics");
+    var rows = autoscaler.spec().metrics();
     var readings = new ArrayList<Metrics.Reading>();
     var failures = new ArrayList<Metrics.Unreadable>();
     rows.forEach(row -> {
@@ -111,15 +108,13 @@ final class AutoscalerSync {
         failures.add(failure);
       }
     });
-    var currents = JsonNodeFactory.instance.arrayNode();
-    readings.forEach(reading -> currents.add(reading.status()));
-    status.set("currentMetrics", currents);
+    status.setCurrentMetrics(readings.stream().map(Metrics.Reading::status).toList());
     return highest(readings, failures, scale, rows.size());
   }
 
   /** The metric that wants most decides; while some are unknown, only upwards. */
   private Optional<Metrics.Reading> highest(
-      List<Metrics.Reading> readings, List<Metrics.Unreadable> failures, Scale scale, int rows) {
+      List<Metrics.Reading> readings, List<Metrics.Unreadable> failures, ScaleTarget scale, int rows) {
     var highest = readings.stream().max((left, right) -> Integer.compare(left.replicas(), right.replicas()));
     boolean unsure = !failures.isEmpty() && highest.map(best -> best.replicas() < scale.wanted()).orElse(true);
     if (unsure) {
@@ -144,7 +139,7 @@ final class AutoscalerSync {
     reportSteady(reading.replicas(), stable, behavior.isPresent() && reading.replicas() >= current);
     var pace = behavior.map(rules -> ScalingRate.of(stable, limits(rules, current, least, most)))
         .orElseGet(() -> ScalingRate.of(stable, current, least, most));
-    Conditions.put(status, pace.limited(), Times.seconds(now));
+    Conditions.put(status, pace.limited(), now);
     var reason = pace.replicas() > current ? reading.name() + " above target" : "All metrics below target";
     return new Desired(pace.replicas(), reason);
   }
@@ -173,9 +168,9 @@ final class AutoscalerSync {
     }
   }
 
-  private void follow(Scale scale, Desired desired) {
+  private void follow(ScaleTarget scale, Desired desired) {
     int current = scale.wanted();
-    status.put("desiredReplicas", desired.replicas());
+    status.setDesiredReplicas(desired.replicas());
     if (desired.replicas() == current) {
       return;
     }
@@ -186,7 +181,7 @@ final class AutoscalerSync {
           "New size: %d; reason: %s; error: %s".formatted(desired.replicas(), desired.reason(), refusal.text()));
       putCondition("AbleToScale", "False", "FailedUpdateScale",
           "the HPA controller was unable to update the target scale: " + refusal.text());
-      status.put("desiredReplicas", current);
+      status.setDesiredReplicas(current);
       return;
     }
     recommendations.change(key, desired.replicas() - current, now);
@@ -194,11 +189,11 @@ final class AutoscalerSync {
         "the HPA controller was able to update the target scale to " + desired.replicas());
     event(EventType.NORMAL, "SuccessfulRescale",
         "New size: %d; reason: %s".formatted(desired.replicas(), desired.reason()));
-    status.put("lastScaleTime", Times.seconds(now));
+    status.setLastScaleTime(now);
   }
 
   private void putCondition(String type, String value, String reason, String message) {
-    Conditions.put(status, new Condition(type, value, reason, message), Times.seconds(now));
+    Conditions.put(status, new Condition(type, value, reason, message), now);
   }
 
   private void event(EventType type, String reason, String message) {
@@ -206,13 +201,11 @@ final class AutoscalerSync {
   }
 
   private void write() {
-    if (!status.has("desiredReplicas")) {
-      status.put("desiredReplicas", 0);
+    if (!status.hasDesiredReplicas()) {
+      status.setDesiredReplicas(0);
     }
-    if (!Trees.same(autoscaler.path("status"), status)) {
-      var updated = autoscaler.deepCopy();
-      updated.set("status", status);
-      context.client().updateStatus(ResourceTypes.HORIZONTAL_POD_AUTOSCALERS, updated);
+    if (!autoscaler.status().sameAs(status)) {
+      context.client().updateStatus(HorizontalPodAutoscaler.TYPE, autoscaler.copy().setStatus(status));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.autoscaling.v2.HPAScalingRules;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,21 +31,18 @@ record Behavior(Rules up, Rules down) {
     int removed(Duration period);
   }
 
-  static Optional<Behavior> of(JsonNode autoscaler) {
-    var behavior = autoscaler.path("spec").path("behavior");
-    return behavior.isObject()
-        ? Optional.of(new Behavior(
-            rules(behavior.path("scaleUp"), Duration.ZERO), rules(behavior.path("scaleDown"), DOWN_WINDOW)))
-        : Optional.empty();
+  static Optional<Behavior> of(HorizontalPodAutoscaler autoscaler) {
+    return autoscaler.spec().behavior().toOptional().map(behavior ->
+        new Behavior(rules(behavior.scaleUp(), Duration.ZERO), rules(behavior.scaleDown(), DOWN_WINDOW)));
   }
 
-  private static Rules rules(JsonNode rules, Duration usualWindow) {
-    var window = rules.path("stabilizationWindowSeconds");
-    var policies = rules.path("policies").valueStream().map(policy -> new Policy(
-        policy.path("type").asText().equals("Percent"), policy.path("value").asInt(),
-        Duration.ofSeconds(policy.path("periodSeconds").asLong())));
-    return new Rules(window.isNumber() ? Duration.ofSeconds(window.asLong()) : usualWindow,
-        rules.path("selectPolicy").asText("Max"), policies.toList());
+  private static Rules rules(HPAScalingRules rules, Duration usualWindow) {
+    var window = rules.stabilizationWindowSeconds();
+    var policies = rules.policies().stream().map(policy -> new Policy(
+        policy.type().equals("Percent"), policy.value(),
+        Duration.ofSeconds(policy.periodSeconds())));
+    return new Rules(window.isPresent() ? Duration.ofSeconds(window.getAsInt()) : usualWindow,
+        rules.selectPolicy().orElse("Max"), policies.toList());
   }
 
   /** How many there may be now, at most. */

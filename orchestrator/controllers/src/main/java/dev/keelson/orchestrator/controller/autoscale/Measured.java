@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
+import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.view.View;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -10,4 +12,10 @@ import java.time.Instant;
  * @param at the end of the time in which it was measured
  * @param window how long that was
  */
-record Measured(long milli, Instant at, Duration window) {}
+record Measured(long milli, Instant at, Duration window) {
+  /** When a metrics server took a sample. No codec has checked its response, so the time may have any type. */
+  static Instant timeOf(View sample) {
+    var time = sample.json().path("timestamp");
+    return time.isTextual() ? Times.parse(time.textValue()) : Instant.EPOCH;
+  }
+}

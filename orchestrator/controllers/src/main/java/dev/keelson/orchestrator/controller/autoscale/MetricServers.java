@@ -1,17 +1,19 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricIdentifier;
+import dev.keelson.orchestrator.types.custommetrics.v1beta2.MetricValue;
+import dev.keelson.orchestrator.types.custommetrics.v1beta2.MetricValueList;
+import dev.keelson.orchestrator.types.meta.v1.APIGroup;
+import dev.keelson.orchestrator.types.meta.v1.GroupVersionForDiscovery;
 import dev.keelson.orchestrator.value.Quantity;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +38,13 @@ final class MetricServers {
    * A metric of pods, by their name.
    *
    * @param pods their selector
-   * @param selector of the metric itself
    */
-  Map<String, Measured> ofPods(String namespace, String pods, String metric, JsonNode selector) {
-    var items = custom(metric, "/namespaces/" + namespace + "/pods/*/" + encode(metric)
-        + "?labelSelector=" + encode(pods) + selector(selector));
+  Map<String, Measured> ofPods(String namespace, String pods, MetricIdentifier metric) {
+    var items = custom(metric, "/namespaces/" + namespace + "/pods/*/" + encode(metric.name())
+        + "?labelSelector=" + encode(pods) + selector(metric));
     var measured = new HashMap<String, Measured>();
-    items.forEach(item -> measured.put(item.path("describedObject").path("name").asText(),
-        new Measured(value(item), Pods.time(item.path("timestamp")).orElse(Instant.EPOCH), window(item))));
+    items.forEach(item -> measured.put(item.describedObject().name(),
+        new Measured(value(item), Measured.timeOf(item), window(item))));
     return measured;
   }
 
@@ -52,27 +53,29 @@ final class MetricServers {
    *
    * @param object as in paths: {@code services/web}; empty for the namespace itself
    */
-  long ofObject(String namespace, String object, String metric, JsonNode selector) {
-    var place = "/namespaces/" + namespace + "/" + (object.isEmpty() ? "metrics" : object) + "/" + encode(metric);
-    var more = selector(selector);
+  long ofObject(String namespace, String object, MetricIdentifier metric) {
+    var place = "/namespaces/" + namespace + "/" + (object.isEmpty() ? "metrics" : object) + "/"
+        + encode(metric.name());
+    var more = selector(metric);
     return value(custom(metric, place + (more.isEmpty() ? "" : "?" + more.substring(1))).getFirst());
   }
 
   /** The sum of an external metric over all its series, in thousandths. */
-  long external(String namespace, String metric, JsonNode selector) {
-    var path = "/apis/" + EXTERNAL + "/v1beta1/namespaces/" + namespace + "/" + encode(metric) + "?labelSelector="
-        + encode(LabelSelector.of(selector).toString());
+  long external(String namespace, MetricIdentifier metric) {
+    var path = "/apis/" + EXTERNAL + "/v1beta1/namespaces/" + namespace + "/" + encode(metric.name())
+        + "?labelSelector=" + encode(LabelSelector.of(metric.selector()).toString());
     return items(path, metric, "external").stream().mapToLong(MetricServers::value).sum();
   }
 
-  private List<JsonNode> custom(String metric, String place) {
+  private List<MetricValue> custom(MetricIdentifier metric, String place) {
     return items("/apis/" + CUSTOM + "/" + version() + place, metric, "custom");
   }
 
   /** Adapters serve different ones. */
   private String version() {
     try {
-      var served = client.read("/apis/" + CUSTOM).path("versions").findValuesAsText("version");
+      var served = APIGroup.of(client.read("/apis/" + CUSTOM)).versions().stream()
+          .map(GroupVersionForDiscovery::version).toList();
       return CUSTOM_VERSIONS.stream().filter(served::contains).findFirst().orElseThrow(MetricServers::unregistered);
     } catch (Refusal refusal) {
       throw refusal.reason() == Reason.NOT_FOUND ? unregistered() : failed("custom", refusal.text());
@@ -85,9 +88,10 @@ final class MetricServers {
     return failed("custom", "no custom metrics API (" + CUSTOM + ") registered");
   }
 
-  private List<JsonNode> items(String path, String metric, String kind) {
+  /** All versions of custom and external metrics have the value in the same field. */
+  private List<MetricValue> items(String path, MetricIdentifier metric, String kind) {
     try {
-      var items = client.read(path).path("items").valueStream().toList();
+      var items = MetricValueList.of(client.read(path)).items();
       if (items.isEmpty()) {
         throw new UsagePlan.Unknown("no metrics returned from " + kind + " metrics API");
       }
@@ -95,7 +99,7 @@ final class MetricServers {
     } catch (Refusal refusal) {
       // client-go's message for a group that is not served.
       throw failed(kind, refusal.isOfUnknownResource()
-          ? "the server could not find the requested resource (get " + metric + "." + kind + ".metrics.k8s.io)"
+          ? "the server could not find the requested resource (get " + metric.name() + "." + kind + ".metrics.k8s.io)"
           : refusal.text());
     } catch (Unreachable silent) {
       throw failed(kind, String.valueOf(silent.getMessage()));
@@ -106,18 +110,19 @@ final class MetricServers {
     return new UsagePlan.Unknown("unable to fetch metrics from " + kind + " metrics API: " + why);
   }
 
-  private static String selector(JsonNode selector) {
-    var text = LabelSelector.of(selector).toString();
+  private static String selector(MetricIdentifier metric) {
+    var text = LabelSelector.of(metric.selector()).toString();
     return text.isEmpty() ? "" : "&metricLabelSelector=" + encode(text);
   }
 
-  private static long value(JsonNode item) {
-    return Quantity.parse(item.path("value").asText("0")).milliValue();
+  private static long value(MetricValue item) {
+    return item.hasValue() ? Quantity.parse(item.valueText()).milliValue() : 0;
   }
 
   /** Newer versions say {@code windowSeconds}, older ones {@code window}. */
-  private static Duration window(JsonNode item) {
-    return Duration.ofSeconds(item.path("windowSeconds").asLong(item.path("window").asLong(USUAL_WINDOW_SECONDS)));
+  private static Duration window(MetricValue item) {
+    var json = item.json();
+    return Duration.ofSeconds(json.path("windowSeconds").asLong(json.path("window").asLong(USUAL_WINDOW_SECONDS)));
   }
 
   private static String encode(String text) {

@@ -1,20 +1,23 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.discovery.ScaledKinds;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.types.autoscaling.v2.ContainerResourceMetricStatus;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricSpec;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricStatus;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricTarget;
+import dev.keelson.orchestrator.types.autoscaling.v2.MetricValueStatus;
+import dev.keelson.orchestrator.types.autoscaling.v2.ResourceMetricStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 
 /** The metrics in an autoscaler's {@code spec.metrics}. */
 final class Metrics {
-  private final PodMetrics measured;
-  private final Indexer pods;
+  private final ResourceMetrics measured;
+  private final Lister<Pod> pods;
   private final InstantSource clock;
   private final OtherMetrics others;
 
@@ -24,7 +27,7 @@ final class Metrics {
    * @param name for messages
    * @param status the row of {@code status.currentMetrics}
    */
-  record Reading(int replicas, String name, ObjectNode status) {}
+  record Reading(int replicas, String name, MetricStatus status) {}
 
   /** A metric that cannot be read: the reason for the condition and the event, and the whole message. */
   static final class Unreadable extends RuntimeException {
@@ -55,8 +58,8 @@ final class Metrics {
   }
 
   Metrics(ControllerContext context, ScaledKinds kinds) {
-    measured = new PodMetrics(context.client());
-    pods = context.informers().of(ResourceTypes.PODS);
+    measured = new ResourceMetrics(context.client());
+    pods = context.informers().of(Pod.TYPE);
     clock = context.clock();
     others = new OtherMetrics(new MetricServers(context.client()), kinds, pods, clock);
   }
@@ -66,26 +69,26 @@ final class Metrics {
    *
    * @throws Unreadable when it cannot be
    */
-  Reading read(JsonNode metric, Scale scale, Tolerance tolerance) {
-    return switch (metric.path("type").asText()) {
-      case "Resource" -> use(metric.path("resource"), "", scale, tolerance);
-      case "ContainerResource" -> use(metric.path("containerResource"),
-          metric.path("containerResource").path("container").asText(), scale, tolerance);
-      case "Pods" -> others.ofPods(metric.path("pods"), scale, tolerance);
-      case "Object" -> others.ofObject(metric.path("object"), scale, tolerance);
-      default -> others.external(metric.path("external"), scale, tolerance);
+  Reading read(MetricSpec metric, ScaleTarget scale, Tolerance tolerance) {
+    return switch (metric.type()) {
+      case "Resource" -> use(metric.resource().name(), "", target(metric.resource().target()), scale, tolerance);
+      case "ContainerResource" -> {
+        var source = metric.containerResource();
+        yield use(source.name(), source.container(), target(source.target()), scale, tolerance);
+      }
+      case "Pods" -> others.ofPods(metric.pods(), scale, tolerance);
+      case "Object" -> others.ofObject(metric.object(), scale, tolerance);
+      default -> others.external(metric.external(), scale, tolerance);
     };
   }
 
-  private Reading use(JsonNode source, String container, Scale scale, Tolerance tolerance) {
-    var resource = source.path("name").asText();
-    var target = target(source.path("target"));
+  private Reading use(String resource, String container, Target target, ScaleTarget scale, Tolerance tolerance) {
     try {
       var use = measured.of(scale.key().namespace(), scale.selector(), resource, container);
       var proposal = new UsagePlan(resource, container, target, tolerance)
           .propose(scale.wanted(), scale.pods(pods), use, clock.instant());
-      return new Reading(proposal.replicas(), name(resource, container, target), status(source, container, target,
-          proposal));
+      return new Reading(proposal.replicas(), name(resource, container, target),
+          status(resource, container, target, proposal));
     } catch (UsagePlan.Unknown unknown) {
       var kind = target instanceof Target.Utilization ? "utilization" : "resource metric value";
       var message = "failed to get " + resource + " " + kind + ": " + unknown.getMessage();
@@ -95,10 +98,10 @@ final class Metrics {
     }
   }
 
-  private static Target target(JsonNode target) {
-    return target.path("averageValue").isTextual()
-        ? new Target.Average(Quantity.parse(target.path("averageValue").asText()).milliValue())
-        : new Target.Utilization(target.path("averageUtilization").asInt());
+  private static Target target(MetricTarget target) {
+    return target.hasAverageValue()
+        ? new Target.Average(target.averageValue().orElseThrow().milliValue())
+        : new Target.Utilization(target.averageUtilization().orElse(0));
   }
 
   private static String name(String resource, String container, Target target) {
@@ -109,20 +112,20 @@ final class Metrics {
     };
   }
 
-  private static ObjectNode status(JsonNode source, String container, Target target, UsagePlan.Proposal proposal) {
-    var status = JsonNodeFactory.instance.objectNode();
-    var type = container.isEmpty() ? "Resource" : "ContainerResource";
-    var row = status.put("type", type).putObject(container.isEmpty() ? "resource" : "containerResource");
-    row.put("name", source.path("name").asText());
-    if (!container.isEmpty()) {
-      row.put("container", container);
-    }
-    var current = row.putObject("current");
+  private static MetricStatus status(String resource, String container, Target target, UsagePlan.Proposal proposal) {
+    var current = MetricValueStatus.empty();
     if (target instanceof Target.Utilization) {
-      current.put("averageUtilization", proposal.percent());
+      current.setAverageUtilization(proposal.percent());
     }
-    var average = new Quantity(BigDecimal.valueOf(proposal.averageMilli(), 3), Quantity.Form.DECIMAL);
-    current.put("averageValue", average.text());
-    return status;
+    current.setAverageValue(quantity(proposal.averageMilli()));
+    return container.isEmpty()
+        ? MetricStatus.empty().setType("Resource")
+            .setResource(ResourceMetricStatus.empty().setName(resource).setCurrent(current))
+        : MetricStatus.empty().setType("ContainerResource").setContainerResource(
+            ContainerResourceMetricStatus.empty().setName(resource).setContainer(container).setCurrent(current));
+  }
+
+  static Quantity quantity(long milli) {
+    return new Quantity(BigDecimal.valueOf(milli, 3), Quantity.Form.DECIMAL);
   }
 }

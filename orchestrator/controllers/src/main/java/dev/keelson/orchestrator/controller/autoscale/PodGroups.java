@@ -1,10 +1,7 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,21 +15,21 @@ import java.util.Map;
  * @param unready they start, and starting takes more processor than working
  * @param missing not measured
  */
-record PodGroups(List<ObjectNode> ready, List<ObjectNode> unready, List<ObjectNode> missing) {
+record PodGroups(List<Pod> ready, List<Pod> unready, List<Pod> missing) {
   /** kube-controller-manager's --horizontal-pod-autoscaler-cpu-initialization-period. */
   private static final Duration STARTING_MAX = Duration.ofMinutes(5);
 
   /** kube-controller-manager's --horizontal-pod-autoscaler-initial-readiness-delay. */
   private static final Duration FIRST_READY_MAX = Duration.ofSeconds(30);
 
-  static PodGroups of(List<ObjectNode> pods, Map<String, Measured> measured, String resource, Instant now) {
+  static PodGroups of(List<Pod> pods, Map<String, Measured> measured, String resource, Instant now) {
     var groups = new PodGroups(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (var pod : pods) {
-      if (Pods.isDeleting(pod) || PodPhase.of(pod).equals("Failed")) {
+      if (pod.isDeleting() || pod.status().phase() == PodPhase.FAILED) {
         continue;
       }
-      var use = measured.get(Metadata.name(pod));
-      if (PodPhase.of(pod).equals("Pending")) {
+      var use = measured.get(pod.name());
+      if (pod.status().phase() == PodPhase.PENDING) {
         groups.unready().add(pod);
       } else if (use == null) {
         groups.missing().add(pod);
@@ -45,14 +42,14 @@ record PodGroups(List<ObjectNode> ready, List<ObjectNode> unready, List<ObjectNo
     return groups;
   }
 
-  private static boolean isStarting(ObjectNode pod, Measured use, Instant now) {
-    var condition = Conditions.find(pod, "Ready");
-    var started = Pods.time(pod.path("status").path("startTime"));
+  private static boolean isStarting(Pod pod, Measured use, Instant now) {
+    var condition = pod.status().condition("Ready");
+    var started = pod.status().startTime();
     if (condition.isEmpty() || started.isEmpty()) {
       return true;
     }
-    boolean unready = condition.get().path("status").asText().equals("False");
-    var changed = Pods.time(condition.get().path("lastTransitionTime")).orElse(Instant.EPOCH);
+    boolean unready = condition.get().isFalse();
+    var changed = condition.get().lastTransitionTime().orElse(Instant.EPOCH);
     return started.get().plus(STARTING_MAX).isAfter(now)
         ? unready || use.at().isBefore(changed.plus(use.window()))
         : unready && started.get().plus(FIRST_READY_MAX).isAfter(changed);

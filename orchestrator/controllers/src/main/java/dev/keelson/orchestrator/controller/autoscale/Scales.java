@@ -1,12 +1,13 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.discovery.ScaledKinds;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The targets of all autoscalers, and which pods each of them has. Any thread. */
 final class Scales {
   private final ScaledKinds kinds;
-  private final Indexer pods;
+  private final Lister<Pod> pods;
   private final Map<ObjectKey, LabelSelector> selectors = new ConcurrentHashMap<>();
 
-  Scales(ScaledKinds kinds, Indexer pods) {
+  Scales(ScaledKinds kinds, Lister<Pod> pods) {
     this.kinds = kinds;
     this.pods = pods;
   }
@@ -27,7 +28,7 @@ final class Scales {
    *
    * @throws dev.keelson.orchestrator.status.Refusal if it does not exist
    */
-  Scale read(ObjectKey autoscaler, ObjectNode object) {
+  ScaleTarget read(ObjectKey autoscaler, HorizontalPodAutoscaler object) {
     var scale = existing(autoscaler, object);
     if (scale.selector().isEmpty()) {
       forget(autoscaler);
@@ -38,9 +39,9 @@ final class Scales {
   }
 
   /** Without a target, an autoscaler is in nobody's way. */
-  private Scale existing(ObjectKey autoscaler, ObjectNode object) {
+  private ScaleTarget existing(ObjectKey autoscaler, HorizontalPodAutoscaler object) {
     try {
-      return Scale.read(kinds, object);
+      return ScaleTarget.read(kinds, object);
     } catch (Refusal refusal) {
       if (refusal.reason() == Reason.NOT_FOUND) {
         forget(autoscaler);
@@ -50,8 +51,8 @@ final class Scales {
   }
 
   /** All autoscalers that scale any of these pods: with more than one, they would work against each other. */
-  List<ObjectKey> scaling(Scale scale) {
-    var labels = scale.pods(pods).stream().map(pod -> pod.path("metadata").path("labels")).toList();
+  List<ObjectKey> scaling(ScaleTarget scale) {
+    var labels = scale.pods(pods).stream().map(pod -> pod.metadata().labels()).toList();
     return selectors.entrySet().stream()
         .filter(entry -> entry.getKey().namespace().equals(scale.key().namespace())
             && labels.stream().anyMatch(entry.getValue()::matches))

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.meta.v1.LabelSelector;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -8,18 +8,16 @@ import java.util.stream.Collectors;
 final class SelectorText {
   private SelectorText() {}
 
-  static String of(JsonNode selector) {
-    if (!selector.isObject()) {
+  static String of(LabelSelector selector) {
+    if (!selector.isPresent()) {
       return "nil";
     }
-    var labels = new TreeMap<String, String>();
-    selector.path("matchLabels").properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-    var pairs = labels.entrySet().stream().map(label -> label.getKey() + ": " + label.getValue() + ",")
+    var pairs = new TreeMap<>(selector.matchLabels()).entrySet().stream()
+        .map(label -> label.getKey() + ": " + label.getValue() + ",")
         .collect(Collectors.joining());
-    var expressions = selector.path("matchExpressions").valueStream()
-        .map(each -> "LabelSelectorRequirement{Key:%s,Operator:%s,Values:[%s],},".formatted(each.path("key").asText(),
-            each.path("operator").asText(),
-            each.path("values").valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))))
+    var expressions = selector.matchExpressions().stream()
+        .map(each -> "LabelSelectorRequirement{Key:%s,Operator:%s,Values:[%s],},".formatted(each.key(),
+            each.operator(), String.join(" ", each.values())))
         .collect(Collectors.joining());
     return "&LabelSelector{MatchLabels:map[string]string{%s},MatchExpressions:[]LabelSelectorRequirement{%s},}"
         .formatted(pairs, expressions);

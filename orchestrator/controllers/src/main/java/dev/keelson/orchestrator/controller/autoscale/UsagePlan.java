@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
-import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,20 +59,20 @@ final class UsagePlan {
    * @param measured by the pod's name
    * @throws Unknown when there is nothing to compute from
    */
-  Proposal propose(int current, List<ObjectNode> pods, Map<String, Measured> measured, Instant now) {
+  Proposal propose(int current, List<Pod> pods, Map<String, Measured> measured, Instant now) {
     if (pods.isEmpty()) {
       throw new Unknown("no pods returned by selector while calculating replica count");
     }
     var groups = PodGroups.of(pods, measured, resource, now);
     for (var pod : groups.ready()) {
-      var name = Metadata.name(pod);
+      var name = pod.name();
       Optional.ofNullable(measured.get(name)).ifPresent(use -> used.put(name, use.milli()));
     }
     if (used.isEmpty()) {
       throw new Unknown("did not receive metrics for targeted pods (pods might be unready)");
     }
     if (target instanceof Target.Utilization) {
-      pods.forEach(pod -> requested.put(Metadata.name(pod), requested(pod)));
+      pods.forEach(pod -> requested.put(pod.name(), requested(pod)));
     }
     double ratio = ratio();
     long average = averageMilli();
@@ -83,12 +83,12 @@ final class UsagePlan {
           ? proposal : new Proposal(up(ratio * groups.ready().size()), percent(), average);
     }
     if (ratio < 1) {
-      groups.missing().forEach(pod -> used.put(Metadata.name(pod), most(pod)));
+      groups.missing().forEach(pod -> used.put(pod.name(), most(pod)));
     } else if (ratio > 1) {
-      groups.missing().forEach(pod -> used.put(Metadata.name(pod), 0L));
+      groups.missing().forEach(pod -> used.put(pod.name(), 0L));
     }
     if (starting) {
-      groups.unready().forEach(pod -> used.put(Metadata.name(pod), 0L));
+      groups.unready().forEach(pod -> used.put(pod.name(), 0L));
     }
     return new Proposal(conservative(current, ratio, ratio()), proposal.percent(), average);
   }
@@ -118,38 +118,36 @@ final class UsagePlan {
     return request == 0 ? 0 : (int) (sum(used) * 100 / request);
   }
 
-  private long most(ObjectNode pod) {
+  private long most(Pod pod) {
     return switch (target) {
-      case Target.Utilization(var percent) -> requested.getOrDefault(Metadata.name(pod), 0L) * Math.max(100, percent)
-          / 100;
+      case Target.Utilization(var percent) -> requested.getOrDefault(pod.name(), 0L) * Math.max(100, percent) / 100;
       case Target.Average(var milli) -> milli;
     };
   }
 
-  private long requested(ObjectNode pod) {
-    var ofPod = PodAmounts.requestsOf(pod.path("spec")).find(resource);
+  private long requested(Pod pod) {
+    var ofPod = PodAmounts.requestsOf(pod.spec()).find(resource);
     if (container.isEmpty() && ofPod.isPresent()) {
       return ofPod.get().milliValue();
     }
     long sum = 0;
-    for (var each : running(pod.path("spec"))) {
-      var name = each.path("name").asText();
+    for (var each : running(pod.spec())) {
+      var name = each.name();
       if (container.isEmpty() || container.equals(name)) {
-        var request = each.path("resources").path("requests").path(resource);
-        if (request.isMissingNode()) {
-          throw new Unknown("missing request for %s in container %s of Pod %s"
-              .formatted(resource, name, Metadata.name(pod)));
+        var request = each.resources().requests().get(resource);
+        if (request == null) {
+          throw new Unknown("missing request for %s in container %s of Pod %s".formatted(resource, name, pod.name()));
         }
-        sum += Quantity.parse(request.asText()).milliValue();
+        sum += request.milliValue();
       }
     }
     return sum;
   }
 
   /** Containers whose use is measured, sidecars among them. */
-  private static List<JsonNode> running(JsonNode spec) {
-    return Stream.concat(spec.path("containers").valueStream(), spec.path("initContainers").valueStream()
-        .filter(container -> container.path("restartPolicy").asText("").equals("Always"))).toList();
+  private static List<Container> running(PodSpec spec) {
+    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar))
+        .toList();
   }
 
   private static long sum(Map<String, Long> amounts) {

@@ -1,23 +1,24 @@
 package dev.keelson.orchestrator.controller.balancer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceStatus;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.value.IpSyntax;
-import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ public final class BalancerController implements Controller {
 
   private final ApiClient client;
   private final EventRecorder events;
-  private final Indexer services;
+  private final Lister<Service> services;
   private final InstantSource clock;
   private final AddressPool pool;
 
@@ -49,7 +50,7 @@ public final class BalancerController implements Controller {
   public BalancerController(ControllerContext context, AddressPool pool) {
     this.client = context.client();
     this.events = context.events();
-    this.services = context.informers().of(ResourceTypes.SERVICES);
+    this.services = context.informers().of(Service.TYPE);
     this.clock = context.clock();
     this.pool = pool;
   }
@@ -61,7 +62,7 @@ public final class BalancerController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.SERVICES);
+    sources.onEach(Service.TYPE);
   }
 
   /** Two workers could give one address twice. */
@@ -75,12 +76,12 @@ public final class BalancerController implements Controller {
     var found = services.get(key);
     if (found.isEmpty() || !wantsAddress(found.get()) || pool.isEmpty()) {
       given.remove(key);
-      found.filter(service -> Conditions.isTrue(service, ANNOUNCED)).ifPresent(service -> write(service, List.of()));
+      found.filter(service -> service.status().isTrue(ANNOUNCED)).ifPresent(service -> write(service, List.of()));
       return Outcome.SETTLED;
     }
     var service = found.get();
     var present = addresses(service);
-    if (!present.isEmpty() && !Conditions.isTrue(service, ANNOUNCED)) {
+    if (!present.isEmpty() && !service.status().isTrue(ANNOUNCED)) {
       return Outcome.SETTLED; // another balancer's
     }
     var wanted = choose(service, present, taken(key));
@@ -100,15 +101,15 @@ public final class BalancerController implements Controller {
     return Outcome.SETTLED;
   }
 
-  private static boolean wantsAddress(ObjectNode service) {
-    var spec = service.path("spec");
-    return spec.path("type").asText("").equals("LoadBalancer") && spec.path("loadBalancerClass").asText("").isEmpty()
-        && !service.path("metadata").has("deletionTimestamp");
+  private static boolean wantsAddress(Service service) {
+    var spec = service.spec();
+    return spec.type() == ServiceType.LOAD_BALANCER && spec.loadBalancerClass().orElse("").isEmpty()
+        && !service.isDeleting();
   }
 
-  private static List<String> addresses(ObjectNode service) {
-    return service.path("status").path("loadBalancer").path("ingress").valueStream()
-        .flatMap(ingress -> IpSyntax.parse(ingress.path("ip").asText("")).stream()).map(IpSyntax::text).toList();
+  private static List<String> addresses(Service service) {
+    return service.status().loadBalancer().ingress().stream()
+        .flatMap(ingress -> IpSyntax.parse(ingress.ip()).stream()).map(IpSyntax::text).toList();
   }
 
   private Set<String> taken(ObjectKey key) {
@@ -124,37 +125,31 @@ public final class BalancerController implements Controller {
   }
 
   /** One of each family that it has: what it asks for, has already, or may have. */
-  private List<String> choose(ObjectNode service, List<String> present, Set<String> taken) {
-    var families = service.path("spec").path("ipFamilies").valueStream().map(JsonNode::asText).toList();
-    var known = families.isEmpty() ? List.of("IPv4") : families;
+  private List<String> choose(Service service, List<String> present, Set<String> taken) {
+    var families = service.spec().ipFamilies();
+    var known = families.isEmpty() ? List.of(IPFamily.IPV4) : families;
     Predicate<String> possible = address ->
         known.contains(family(address)) && pool.contains(address) && !taken.contains(address);
-    var asked = IpSyntax.parse(service.path("spec").path("loadBalancerIP").asText("")).map(IpSyntax::text);
+    var asked = IpSyntax.parse(service.spec().loadBalancerIP()).map(IpSyntax::text);
     if (asked.filter(possible.negate()).isPresent()) {
       return List.of();
     }
     return known.stream().flatMap(family -> Stream.concat(asked.stream(), present.stream()).filter(possible)
-        .filter(address -> family(address).equals(family)).findFirst()
-        .or(() -> pool.free(family.equals("IPv6"), taken)).stream()).toList();
+        .filter(address -> family(address) == family).findFirst()
+        .or(() -> pool.free(family == IPFamily.IPV6, taken)).stream()).toList();
   }
 
-  private static String family(String address) {
-    return IpSyntax.isV6(address) ? "IPv6" : "IPv4";
+  private static IPFamily family(String address) {
+    return IpSyntax.isV6(address) ? IPFamily.IPV6 : IPFamily.IPV4;
   }
 
-  private void write(ObjectNode service, List<String> addresses) {
-    var status = JsonNodeFactory.instance.objectNode();
-    status.set("conditions", service.path("status").path("conditions").deepCopy());
-    if (!status.path("conditions").isArray()) {
-      status.putArray("conditions");
-    }
-    var ingress = status.putObject("loadBalancer").putArray("ingress");
-    addresses.forEach(address -> ingress.addObject().put("ip", address));
+  private void write(Service service, List<String> addresses) {
+    var status = ServiceStatus.empty().setConditions(service.status().copy().conditions());
+    var ingress = status.editLoadBalancer().editIngress();
+    addresses.forEach(address -> ingress.add(LoadBalancerIngress.empty().setIp(address)));
     Conditions.put(status, new Condition(ANNOUNCED, addresses.isEmpty() ? "False" : "True", "AddressFromPool", ""),
-        Times.seconds(clock.instant()));
-    var body = JsonNodeFactory.instance.objectNode();
-    body.putObject("metadata").put("uid", service.path("metadata").path("uid").asText());
-    body.set("status", status);
-    client.patch(ResourceTypes.SERVICES, ObjectKey.of(service), Patch.merge(body).status());
+        clock.instant());
+    var body = Service.empty().setMetadata(ObjectMeta.empty().setUid(service.uid())).setStatus(status);
+    client.patch(Service.TYPE, ObjectKey.of(service), Patch.merge(body).status());
   }
 }

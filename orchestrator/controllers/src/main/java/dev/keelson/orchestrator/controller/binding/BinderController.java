@@ -1,24 +1,28 @@
 package dev.keelson.orchestrator.controller.binding;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.DefaultClass;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.volume.AttributesClasses;
 import dev.keelson.orchestrator.volume.AzureVolumes;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import dev.keelson.orchestrator.volume.VolumeView;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -32,20 +36,20 @@ public final class BinderController implements Controller {
 
   private final ApiClient client;
   private final EventRecorder events;
-  private final Indexer claims;
-  private final Indexer volumes;
-  private final Indexer classes;
+  private final Lister<PersistentVolumeClaim> claims;
+  private final Lister<PersistentVolume> volumes;
+  private final Lister<StorageClass> classes;
   private final BindingWriter bindingWriter;
   private final DeletedNodes deletedNodes;
 
   public BinderController(ControllerContext context) {
     client = context.client();
     events = context.events();
-    claims = context.informers().of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
-    volumes = context.informers().of(ResourceTypes.PERSISTENT_VOLUMES);
-    classes = context.informers().of(ResourceTypes.STORAGE_CLASSES);
+    claims = context.informers().of(PersistentVolumeClaim.TYPE);
+    volumes = context.informers().of(PersistentVolume.TYPE);
+    classes = context.informers().of(StorageClass.TYPE);
     bindingWriter = new BindingWriter(client);
-    deletedNodes = new DeletedNodes(client, context.informers().of(ResourceTypes.NODES), events);
+    deletedNodes = new DeletedNodes(client, context.informers().of(Node.TYPE), events);
   }
 
   @Override
@@ -56,17 +60,15 @@ public final class BinderController implements Controller {
   /** A volume that is free may be what any claim waits for; so may a class. */
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
-    sources.on(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim -> Stream.of(new ClaimView(claim).volume())
+    sources.onEach(PersistentVolumeClaim.TYPE);
+    sources.on(PersistentVolumeClaim.TYPE, claim -> Stream.of(claim.spec().volumeName())
         .filter(name -> !name.isEmpty()).map(ObjectKey::of));
-    sources.on(ResourceTypes.PERSISTENT_VOLUMES, volume -> {
-      var view = new VolumeView(volume);
-      return Stream.concat(Stream.of(ObjectKey.of(volume)), view.isFree() ? unbound() : Stream.of(claim(view)));
-    });
-    sources.on(ResourceTypes.STORAGE_CLASSES, _ -> unbound());
-    sources.on(ResourceTypes.NODES, (before, after) -> {
+    sources.on(PersistentVolume.TYPE, volume -> Stream.concat(Stream.of(ObjectKey.of(volume)),
+        PersistentVolumes.isFree(volume) ? unbound() : Stream.of(claimKey(volume))));
+    sources.on(StorageClass.TYPE, _ -> unbound());
+    sources.on(Node.TYPE, (before, after) -> {
       if (after.isEmpty()) {
-        before.map(Metadata::name).ifPresent(node -> waitingFor(node).forEach(sources::wake));
+        before.map(Node::name).ifPresent(node -> waitingFor(node).forEach(sources::wake));
       }
     });
   }
@@ -74,47 +76,46 @@ public final class BinderController implements Controller {
   /** The volumes that a node has to delete, and the claims whose volumes it has to create. */
   private Stream<ObjectKey> waitingFor(String node) {
     return Stream.concat(
-        volumes.all().stream().filter(volume -> new VolumeView(volume).nodeToDeleteIt().equals(Optional.of(node))),
-        claims.all().stream().filter(claim -> new ClaimView(claim).selectedNode().equals(node))).map(ObjectKey::of);
+        volumes.all().stream().filter(volume -> PersistentVolumes.nodeToDeleteIt(volume).equals(Optional.of(node))),
+        claims.all().stream().filter(claim -> VolumeClaims.selectedNode(claim).equals(node))).map(ObjectKey::of);
   }
 
   private Stream<ObjectKey> unbound() {
-    return claims.all().stream().filter(claim -> !new ClaimView(claim).isBound()).map(ObjectKey::of);
+    return claims.all().stream().filter(claim -> !VolumeClaims.isBound(claim)).map(ObjectKey::of);
   }
 
-  private static ObjectKey claim(VolumeView volume) {
-    return new ObjectKey(volume.claim().path("namespace").asText(""), volume.claim().path("name").asText(""));
+  private static ObjectKey claimKey(PersistentVolume volume) {
+    return new ObjectKey(volume.spec().claimRef().namespace(), volume.spec().claimRef().name());
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     if (key.namespace().isEmpty()) {
       return volumes.get(key)
-          .map(volume -> volume(migrated(ResourceTypes.PERSISTENT_VOLUMES, volume, VolumeAnnotations.PROVISIONED_BY)))
+          .map(volume -> volume(migrated(PersistentVolume.TYPE, volume, VolumeAnnotations.PROVISIONED_BY)))
           .orElse(Outcome.SETTLED);
     }
     return claims.get(key)
-        .map(claim -> claim(migrated(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim, VolumeAnnotations.PROVISIONER)))
+        .map(claim -> claim(migrated(PersistentVolumeClaim.TYPE, claim, VolumeAnnotations.PROVISIONER)))
         .orElse(Outcome.SETTLED);
   }
 
   /** A CSI driver takes over the objects of the provisioner that it replaces only if they have its name too. */
-  private ObjectNode migrated(ResourceType type, ObjectNode object, String provisionerAnnotation) {
-    var driver = AzureVolumes.driverReplacing(VolumeAnnotations.get(object, provisionerAnnotation));
-    if (driver.isEmpty() || driver.get().equals(VolumeAnnotations.get(object, VolumeAnnotations.MIGRATED_TO))) {
+  private <T extends ApiObject> T migrated(ObjectType<T> type, T object, String provisionerAnnotation) {
+    var driver = AzureVolumes.driverReplacing(object.annotation(provisionerAnnotation));
+    if (driver.isEmpty() || driver.get().equals(object.annotation(VolumeAnnotations.MIGRATED_TO))) {
       return object;
     }
-    var changed = object.deepCopy();
+    var changed = type.view(object.copy().json());
     VolumeAnnotations.put(changed, VolumeAnnotations.MIGRATED_TO, driver.get());
     return client.update(type, changed);
   }
 
-  private Outcome claim(ObjectNode claim) {
-    var view = new ClaimView(claim);
-    var step = ClaimPlan.of(view, volumes.all(), classes.get(ObjectKey.of(view.storageClass())));
+  private Outcome claim(PersistentVolumeClaim claim) {
+    var step = ClaimPlan.of(claim, volumes.all(), classes.get(ObjectKey.of(VolumeClaims.storageClass(claim))));
     if (step instanceof ClaimStep.Lose) {
       // The informer may have received the claim before its volume.
-      step = ClaimPlan.of(view, newest(view.volume()), Optional.empty());
+      step = ClaimPlan.of(claim, newest(claim.spec().volumeName()), Optional.empty());
     }
     if (step instanceof ClaimStep.Report && assignDefaultClass(claim)) {
       return Outcome.SETTLED;
@@ -126,9 +127,9 @@ public final class BinderController implements Controller {
         return Outcome.SETTLED;
       }
       case ClaimStep.Lose(var reason, var message) -> lose(claim, reason, message);
-      case ClaimStep.Wait _ -> bindingWriter.phase(claim, "Pending", _ -> { });
+      case ClaimStep.Wait _ -> bindingWriter.phase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
       case ClaimStep.Report(var type, var reason, var message) -> {
-        bindingWriter.phase(claim, "Pending", _ -> { });
+        bindingWriter.phase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
         events.record(claim, type, reason, message);
       }
       case ClaimStep.Provision(var provisioner) -> ask(claim, provisioner);
@@ -137,80 +138,75 @@ public final class BinderController implements Controller {
   }
 
   /** For a claim that was created before there was a default class; returns whether it got one. */
-  private boolean assignDefaultClass(ObjectNode claim) {
-    var view = new ClaimView(claim);
-    var name = DefaultClass.of(classes.all(), VolumeAnnotations.DEFAULT_CLASS);
-    if (name.isEmpty() || !view.wantsDefaultClass() || !view.volume().isEmpty()) {
+  private boolean assignDefaultClass(PersistentVolumeClaim claim) {
+    var name = DefaultClass.among(classes.all(), VolumeAnnotations.DEFAULT_CLASS);
+    if (name.isEmpty() || !VolumeClaims.wantsDefaultClass(claim) || !claim.spec().volumeName().isEmpty()) {
       return false;
     }
-    var changed = claim.deepCopy();
-    changed.withObjectProperty("spec").put("storageClassName", name.get());
-    client.update(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, changed);
+    var changed = claim.copy();
+    changed.editSpec().setStorageClassName(name.get());
+    client.update(PersistentVolumeClaim.TYPE, changed);
     return true;
   }
 
   /** Only the resizer of a CSI driver changes attributes. For other volumes, nobody else would respond. */
-  private void reportFixedAttributes(ObjectNode claim, ObjectNode volume) {
+  private void reportFixedAttributes(PersistentVolumeClaim claim, PersistentVolume volume) {
     var wanted = AttributesClasses.wanted(claim);
-    if (!wanted.isEmpty() && !volume.path("spec").has("csi")) {
+    if (!wanted.isEmpty() && !volume.spec().hasCsi()) {
       events.record(claim, EventType.WARNING, "VolumeModifyFailed", "VolumeAttributesClass \"" + wanted
-          + "\" has no effect: volume " + Metadata.name(volume) + " has no CSI driver that could apply it; remove"
+          + "\" has no effect: volume " + volume.name() + " has no CSI driver that could apply it; remove"
           + " volumeAttributesClassName");
     }
   }
 
-  private Collection<ObjectNode> newest(String volume) {
-    return volume.isEmpty()
-        ? List.of() : find(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume)).stream().toList();
+  private Collection<PersistentVolume> newest(String volume) {
+    return volume.isEmpty() ? List.of() : find(PersistentVolume.TYPE, ObjectKey.of(volume)).stream().toList();
   }
 
-  private void lose(ObjectNode claim, String reason, String message) {
-    if (!new ClaimView(claim).phase().equals("Lost")) {
-      bindingWriter.phase(claim, "Lost", status -> {
-        status.remove("accessModes");
-        status.remove("capacity");
-      });
+  private void lose(PersistentVolumeClaim claim, String reason, String message) {
+    if (claim.status().phase() != PersistentVolumeClaimPhase.LOST) {
+      bindingWriter.phase(claim, PersistentVolumeClaimPhase.LOST,
+          status -> status.removeAccessModes().removeCapacity());
       events.record(claim, EventType.WARNING, reason, message);
     }
   }
 
-  private void ask(ObjectNode claim, String provisioner) {
+  private void ask(PersistentVolumeClaim claim, String provisioner) {
     if (deletedNodes.reschedule(claim, provisioner)) {
       return;
     }
-    var asked = claim.deepCopy();
+    var asked = claim.copy();
     VolumeAnnotations.put(asked, VolumeAnnotations.OLD_PROVISIONER, provisioner);
     VolumeAnnotations.put(asked, VolumeAnnotations.PROVISIONER, provisioner);
     if (!asked.equals(claim)) {
       // Its change brings the claim here again.
-      client.update(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, asked);
+      client.update(PersistentVolumeClaim.TYPE, asked);
       return;
     }
-    bindingWriter.phase(claim, "Pending", _ -> { });
+    bindingWriter.phase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
     events.record(claim, EventType.NORMAL, "ExternalProvisioning",
         "Waiting for a volume to be created either by the external provisioner '" + provisioner
             + "' or manually by the system administrator. If volume creation is delayed, please verify that the "
             + "provisioner is running and correctly registered.");
   }
 
-  private Outcome volume(ObjectNode volume) {
-    var view = new VolumeView(volume);
-    var key = claim(view);
-    var step = VolumePlan.of(view, claims.get(key));
-    if (!(step instanceof VolumeStep.Phase(var phase)) || phase.equals("Released")) {
-      step = VolumePlan.of(view, find(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, key));
+  private Outcome volume(PersistentVolume volume) {
+    var key = claimKey(volume);
+    var step = VolumePlan.of(volume, claims.get(key));
+    if (!(step instanceof VolumeStep.Phase(var phase)) || phase == PersistentVolumePhase.RELEASED) {
+      step = VolumePlan.of(volume, find(PersistentVolumeClaim.TYPE, key));
     }
     switch (step) {
       case VolumeStep.Phase(var phase) -> {
         bindingWriter.phase(volume, phase, "");
-        if (phase.equals("Released")) {
+        if (phase == PersistentVolumePhase.RELEASED) {
           deletedNodes.deleteIfAbandoned(volume);
         }
       }
       case VolumeStep.Free _ -> bindingWriter.unbind(volume);
       case VolumeStep.Fail(var reason, var message) -> {
-        if (!view.phase().equals("Failed")) {
-          bindingWriter.phase(volume, "Failed", message);
+        if (volume.status().phase() != PersistentVolumePhase.FAILED) {
+          bindingWriter.phase(volume, PersistentVolumePhase.FAILED, message);
           events.record(volume, EventType.WARNING, reason, message);
         }
       }
@@ -221,7 +217,7 @@ public final class BinderController implements Controller {
   }
 
   /** What the server has, for steps that cannot be taken back. */
-  private Optional<ObjectNode> find(ResourceType type, ObjectKey key) {
-    return client.find(type, key).filter(object -> !Metadata.uid(object).isEmpty());
+  private <T extends ApiObject> Optional<T> find(ObjectType<T> type, ObjectKey key) {
+    return client.find(type, key).filter(object -> !object.uid().isEmpty());
   }
 }

@@ -1,22 +1,25 @@
 package dev.keelson.orchestrator.controller.binding;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
 import dev.keelson.orchestrator.volume.AzureVolumes;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.VolumeMatch;
-import dev.keelson.orchestrator.volume.VolumeView;
 import java.util.Collection;
 import java.util.Optional;
 
 /** Decides what to do with a claim (kubernetes' syncUnboundClaim and syncBoundClaim). */
 final class ClaimPlan {
-  private final ClaimView claim;
-  private final Collection<ObjectNode> volumes;
-  private final Optional<ObjectNode> storageClass;
+  private final PersistentVolumeClaim claim;
+  private final Collection<PersistentVolume> volumes;
+  private final Optional<StorageClass> storageClass;
 
-  private ClaimPlan(ClaimView claim, Collection<ObjectNode> volumes, Optional<ObjectNode> storageClass) {
+  private ClaimPlan(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes,
+      Optional<StorageClass> storageClass) {
     this.claim = claim;
     this.volumes = volumes;
     this.storageClass = storageClass;
@@ -27,20 +30,21 @@ final class ClaimPlan {
    *
    * @param storageClass the one that the claim names, if it exists
    */
-  static ClaimStep of(ClaimView claim, Collection<ObjectNode> volumes, Optional<ObjectNode> storageClass) {
+  static ClaimStep of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes,
+      Optional<StorageClass> storageClass) {
     var plan = new ClaimPlan(claim, volumes, storageClass);
-    if (claim.isBound()) {
+    if (VolumeClaims.isBound(claim)) {
       return plan.bound();
     }
-    return claim.volume().isEmpty() ? plan.any() : plan.named();
+    return claim.spec().volumeName().isEmpty() ? plan.any() : plan.named();
   }
 
-  private Optional<ObjectNode> volume() {
-    return volumes.stream().filter(volume -> Metadata.name(volume).equals(claim.volume())).findFirst();
+  private Optional<PersistentVolume> volume() {
+    return volumes.stream().filter(volume -> volume.name().equals(claim.spec().volumeName())).findFirst();
   }
 
   private ClaimStep bound() {
-    if (claim.volume().isEmpty()) {
+    if (claim.spec().volumeName().isEmpty()) {
       return new ClaimStep.Lose(
           "ClaimLost", "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!");
     }
@@ -48,8 +52,7 @@ final class ClaimPlan {
     if (volume.isEmpty()) {
       return new ClaimStep.Lose("ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
     }
-    var view = new VolumeView(volume.get());
-    return view.isFree() || view.isFor(claim)
+    return PersistentVolumes.isFree(volume.get()) || PersistentVolumes.isFor(volume.get(), claim)
         ? new ClaimStep.Bind(volume.get())
         : new ClaimStep.Lose(
             "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
@@ -61,17 +64,16 @@ final class ClaimPlan {
     if (volume.isEmpty()) {
       return new ClaimStep.Wait();
     }
-    var view = new VolumeView(volume.get());
-    if (view.isFor(claim)) {
+    if (PersistentVolumes.isFor(volume.get(), claim)) {
       return new ClaimStep.Bind(volume.get());
     }
-    if (!view.isFree()) {
+    if (!PersistentVolumes.isFree(volume.get())) {
       return new ClaimStep.Report(EventType.WARNING, "FailedBinding",
-          "volume \"" + view.name() + "\" already bound to a different claim.");
+          "volume \"" + claim.spec().volumeName() + "\" already bound to a different claim.");
     }
-    var mismatch = view.mismatch(claim);
+    var mismatch = PersistentVolumes.mismatch(volume.get(), claim);
     return mismatch.isEmpty() ? new ClaimStep.Bind(volume.get()) : new ClaimStep.Report(EventType.WARNING,
-        "VolumeMismatch", "Cannot bind to requested volume \"" + view.name() + "\": " + mismatch);
+        "VolumeMismatch", "Cannot bind to requested volume \"" + claim.spec().volumeName() + "\": " + mismatch);
   }
 
   private ClaimStep any() {
@@ -80,10 +82,10 @@ final class ClaimPlan {
       return new ClaimStep.Bind(setAside.get());
     }
     boolean waitsForPod = storageClass
-        .filter(each -> each.path("volumeBindingMode").asText("").equals("WaitForFirstConsumer")).isPresent();
+        .filter(each -> each.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER).isPresent();
     if (waitsForPod) {
       // The scheduler then chooses one of the existing volumes, and reserves it.
-      return claim.selectedNode().isEmpty()
+      return VolumeClaims.selectedNode(claim).isEmpty()
           ? new ClaimStep.Report(EventType.NORMAL, "WaitForFirstConsumer",
               "waiting for first consumer to be created before binding")
           : provision();
@@ -93,7 +95,7 @@ final class ClaimPlan {
   }
 
   private ClaimStep provision() {
-    var name = claim.storageClass();
+    var name = VolumeClaims.storageClass(claim);
     if (name.isEmpty()) {
       return new ClaimStep.Report(EventType.NORMAL, "FailedBinding",
           "no persistent volumes available for this claim and no storage class is set");
@@ -101,7 +103,7 @@ final class ClaimPlan {
     if (storageClass.isEmpty()) {
       return failed("storageclass.storage.k8s.io \"" + name + "\" not found");
     }
-    var named = storageClass.get().path("provisioner").asText("");
+    var named = storageClass.get().provisioner();
     var provisioner = AzureVolumes.driverReplacing(named).orElse(named);
     // Names of this kind meant plugins inside the controller, of which there are none.
     return provisioner.startsWith("kubernetes.io/")

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.binding;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 
 /** The next action for a claim. */
 sealed interface ClaimStep {
@@ -12,7 +12,7 @@ sealed interface ClaimStep {
   record Report(EventType type, String reason, String message) implements ClaimStep {}
 
   /** It belongs together with this volume; whatever is not written of that yet is to be written. */
-  record Bind(ObjectNode volume) implements ClaimStep {}
+  record Bind(PersistentVolume volume) implements ClaimStep {}
 
   /** A provisioner creates its volume. */
   record Provision(String provisioner) implements ClaimStep {}

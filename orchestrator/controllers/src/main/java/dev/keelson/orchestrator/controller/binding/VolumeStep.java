@@ -1,9 +1,11 @@
 package dev.keelson.orchestrator.controller.binding;
 
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+
 /** The next action for a volume. */
 sealed interface VolumeStep {
   /** It is to be in this phase, and nothing else. */
-  record Phase(String phase) implements VolumeStep {}
+  record Phase(PersistentVolumePhase phase) implements VolumeStep {}
 
   /** Its claim must be processed again. */
   record WakeClaim() implements VolumeStep {}

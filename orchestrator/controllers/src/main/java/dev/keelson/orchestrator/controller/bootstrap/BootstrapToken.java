@@ -1,36 +1,34 @@
 package dev.keelson.orchestrator.controller.bootstrap;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A bootstrap token in a secret of kube-system. */
-record BootstrapToken(JsonNode secret) {
+record BootstrapToken(Secret secret) {
   static final String NAMESPACE = "kube-system";
 
   private static final String TYPE = "bootstrap.kubernetes.io/token";
   private static final String NAME_PREFIX = "bootstrap-token-";
 
-  static Stream<BootstrapToken> all(Indexer secrets) {
+  static Stream<BootstrapToken> all(Lister<Secret> secrets) {
     return secrets.inNamespace(NAMESPACE).stream().flatMap(secret -> of(secret).stream());
   }
 
-  static Optional<BootstrapToken> of(JsonNode secret) {
-    return secret.path("type").asText("").equals(TYPE) && Metadata.namespace(secret).equals(NAMESPACE)
+  static Optional<BootstrapToken> of(Secret secret) {
+    return secret.type().equals(TYPE) && secret.namespace().equals(NAMESPACE)
         ? Optional.of(new BootstrapToken(secret)) : Optional.empty();
   }
 
   private String data(String name) {
     try {
-      return new String(Base64.getDecoder().decode(secret.path("data").path(name).asText("")), StandardCharsets.UTF_8);
+      return new String(secret.data().getOrZero(name), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException garbled) {
       return "";
     }
@@ -57,6 +55,6 @@ record BootstrapToken(JsonNode secret) {
   /** Whether the ConfigMap {@code cluster-info} is to be signed with it now. */
   boolean signs(Instant now) {
     return data("usage-bootstrap-signing").equals("true") && !id().isEmpty() && !key().isEmpty()
-        && Metadata.name(secret).equals(NAME_PREFIX + id()) && end().map(now::isBefore).orElse(true);
+        && secret.name().equals(NAME_PREFIX + id()) && end().map(now::isBefore).orElse(true);
   }
 }

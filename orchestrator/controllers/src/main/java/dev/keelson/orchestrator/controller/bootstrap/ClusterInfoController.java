@@ -1,15 +1,15 @@
 package dev.keelson.orchestrator.controller.bootstrap;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.pki.DetachedSignature;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.time.InstantSource;
 import java.util.stream.Stream;
 
@@ -24,14 +24,14 @@ public final class ClusterInfoController implements Controller {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer secrets;
-  private final Indexer maps;
+  private final Lister<Secret> secrets;
+  private final Lister<ConfigMap> maps;
 
   public ClusterInfoController(ControllerContext context) {
     client = context.client();
     clock = context.clock();
-    secrets = context.informers().of(ResourceTypes.SECRETS);
-    maps = context.informers().of(ResourceTypes.CONFIG_MAPS);
+    secrets = context.informers().of(Secret.TYPE);
+    maps = context.informers().of(ConfigMap.TYPE);
   }
 
   @Override
@@ -41,26 +41,26 @@ public final class ClusterInfoController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.CONFIG_MAPS, map -> Stream.of(ObjectKey.of(map)).filter(INFO::equals));
-    sources.on(ResourceTypes.SECRETS, secret -> BootstrapToken.of(secret).stream().map(_ -> INFO));
+    sources.on(ConfigMap.TYPE, map -> Stream.of(ObjectKey.of(map)).filter(INFO::equals));
+    sources.on(Secret.TYPE, secret -> BootstrapToken.of(secret).stream().map(_ -> INFO));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    maps.get(INFO).filter(map -> map.path("data").has(CONTENT)).ifPresent(this::sign);
+    maps.get(INFO).filter(map -> map.data().containsKey(CONTENT)).ifPresent(this::sign);
     return Outcome.SETTLED;
   }
 
-  private void sign(ObjectNode map) {
-    var signed = map.deepCopy();
-    var data = signed.withObjectProperty("data");
-    data.properties().removeIf(entry -> entry.getKey().startsWith(SIGNATURE));
-    var content = data.path(CONTENT).asText();
+  private void sign(ConfigMap map) {
+    var signed = map.copy();
+    var data = signed.editData();
+    data.keySet().removeIf(name -> name.startsWith(SIGNATURE));
+    var content = data.getOrZero(CONTENT);
     var now = clock.instant();
     BootstrapToken.all(secrets).filter(token -> token.signs(now))
         .forEach(token -> data.put(SIGNATURE + token.id(), DetachedSignature.of(content, token.id(), token.key())));
     if (!signed.equals(map)) {
-      client.update(ResourceTypes.CONFIG_MAPS, signed);
+      client.update(ConfigMap.TYPE, signed);
     }
   }
 }

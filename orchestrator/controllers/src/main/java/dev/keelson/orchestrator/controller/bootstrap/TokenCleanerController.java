@@ -3,13 +3,12 @@ package dev.keelson.orchestrator.controller.bootstrap;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -17,12 +16,12 @@ import java.time.InstantSource;
 public final class TokenCleanerController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer secrets;
+  private final Lister<Secret> secrets;
 
   public TokenCleanerController(ControllerContext context) {
     client = context.client();
     clock = context.clock();
-    secrets = context.informers().of(ResourceTypes.SECRETS);
+    secrets = context.informers().of(Secret.TYPE);
   }
 
   @Override
@@ -32,7 +31,7 @@ public final class TokenCleanerController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.SECRETS, (_, after) ->
+    sources.on(Secret.TYPE, (_, after) ->
         after.filter(secret -> BootstrapToken.of(secret).isPresent()).map(ObjectKey::of).ifPresent(sources::wake));
   }
 
@@ -48,8 +47,8 @@ public final class TokenCleanerController implements Controller {
       return Outcome.checkAgainAfter(left);
     }
     // Somebody may have prolonged it, which the informer has not received yet.
-    client.delete(ResourceTypes.SECRETS, key, Deletion.usual().ifUid(Metadata.uid(secret.get()))
-        .ifVersion(Metadata.resourceVersion(secret.get())));
+    client.delete(Secret.TYPE, key, Deletion.usual().ifUid(secret.get().uid())
+        .ifVersion(secret.get().metadata().resourceVersion()));
     return Outcome.SETTLED;
   }
 }

@@ -1,13 +1,8 @@
 package dev.keelson.orchestrator.controller.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.controller.Controller;
@@ -20,9 +15,12 @@ import dev.keelson.orchestrator.pki.Signer;
 import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReview;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.value.IpSyntax;
-import dev.keelson.orchestrator.value.Times;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,21 +40,19 @@ public final class ApprovalController implements Controller {
   private static final Duration CACHE_LAG_MAX = Duration.ofSeconds(10);
   private static final Duration RECHECK_SOON = Duration.ofMillis(500);
   private static final Duration RECHECK = Duration.ofMinutes(1);
-  private static final ResourceType ACCESS_REVIEWS =
-      new ResourceType("authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview");
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer requests;
-  private final Indexer nodes;
-  private final Indexer services;
+  private final Lister<CertificateSigningRequest> requests;
+  private final Lister<Node> nodes;
+  private final Lister<Service> services;
 
   public ApprovalController(ControllerContext context) {
     this.client = context.client();
     this.clock = context.clock();
-    this.requests = context.informers().of(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
-    this.nodes = context.informers().of(ResourceTypes.NODES);
-    this.services = context.informers().of(ResourceTypes.SERVICES);
+    this.requests = context.informers().of(CertificateSigningRequest.TYPE);
+    this.nodes = context.informers().of(Node.TYPE);
+    this.services = context.informers().of(Service.TYPE);
   }
 
   @Override
@@ -66,7 +62,7 @@ public final class ApprovalController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
+    sources.onEach(CertificateSigningRequest.TYPE);
   }
 
   @Override
@@ -86,14 +82,14 @@ public final class ApprovalController implements Controller {
   }
 
   /** A request that breaks the rules stays pending, so that an administrator can approve it. */
-  private Outcome reviewServing(ObjectKey key, ObjectNode object, Request request) {
+  private Outcome reviewServing(ObjectKey key, CertificateSigningRequest object, Request request) {
     var node = request.user().substring(Names.NODE_PREFIX.length());
     var objection = ServingRules.objection(node, request.parsed().names(), nodes, apiAddresses());
     if (objection.isEmpty()) {
       approve(key, object, "Auto approving kubelet serving certificate for the node's own name and addresses.");
       return Outcome.SETTLED;
     }
-    var created = Times.parse(object.at("/metadata/creationTimestamp").asText());
+    var created = object.metadata().creationTimestamp().orElseThrow();
     var age = Duration.between(created, clock.instant());
     if (age.abs().compareTo(CACHE_LAG_MAX) < 0) {
       return Outcome.checkAgainAfter(RECHECK_SOON);
@@ -107,7 +103,7 @@ public final class ApprovalController implements Controller {
 
   private List<InetAddress> apiAddresses() {
     var service = services.get(new ObjectKey("default", "kubernetes")).stream()
-        .flatMap(found -> found.at("/spec/clusterIPs").valueStream()).map(JsonNode::asText);
+        .flatMap(found -> found.spec().clusterIPs().stream());
     return Stream.concat(service, Stream.of(virtualAddress())).flatMap(text -> IpSyntax.parse(text).stream()).toList();
   }
 
@@ -131,7 +127,7 @@ public final class ApprovalController implements Controller {
     }
   }
 
-  private void review(ObjectKey key, ObjectNode object, Request request) {
+  private void review(ObjectKey key, CertificateSigningRequest object, Request request) {
     SigningRequest parsed = request.parsed();
     if (parsed.commonName().equals(request.user()) && isAllowed(object, "selfnodeclient")) {
       approve(key, object, "Auto approving self kubelet client certificate after SubjectAccessReview.");
@@ -152,36 +148,31 @@ public final class ApprovalController implements Controller {
 
   /** After a restore, the condition is that of the backup until the node's agent reports. */
   private boolean isReady(String node) {
-    return nodes.get(ObjectKey.of(node)).stream().filter(object -> !RestoreNotice.isUnclaimed(object))
-        .flatMap(object -> object.path("status").path("conditions").valueStream())
-        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
+    return nodes.get(ObjectKey.of(node))
+        .filter(object -> !RestoreNotice.isUnclaimed(object) && object.status().isTrue("Ready")).isPresent();
   }
 
-  private boolean isAllowed(ObjectNode object, String subresource) {
-    var review = JsonNodeFactory.instance.objectNode();
-    var from = object.path("spec");
-    var spec = review.putObject("spec").put("user", from.path("username").asText(""));
-    if (from.has("uid")) {
-      spec.put("uid", from.path("uid").asText());
+  private boolean isAllowed(CertificateSigningRequest object, String subresource) {
+    var review = SubjectAccessReview.empty();
+    var from = object.spec();
+    var spec = review.editSpec().setUser(from.username());
+    if (from.hasUid()) {
+      spec.setUid(from.uid());
     }
-    for (var field : new String[] {"groups", "extra"}) {
-      if (from.has(field)) {
-        spec.set(field, from.path(field).deepCopy());
-      }
-    }
-    spec.putObject("resourceAttributes").put("verb", "create").put("group", "certificates.k8s.io")
-        .put("resource", "certificatesigningrequests").put("subresource", subresource).put("version", "*");
-    return client.create(ACCESS_REVIEWS, "", review).path("status").path("allowed").asBoolean(false);
+    spec.setGroups(from.groups()).setExtra(from.extra());
+    spec.editResourceAttributes().setVerb("create").setGroup("certificates.k8s.io")
+        .setResource("certificatesigningrequests").setSubresource(subresource).setVersion("*");
+    return client.create(SubjectAccessReview.TYPE, "", review).status().allowed();
   }
 
-  private void approve(ObjectKey key, ObjectNode object, String message) {
+  private void approve(ObjectKey key, CertificateSigningRequest object, String message) {
     decide(key, object, new Condition("Approved", "True", "AutoApproved", message));
   }
 
-  private void decide(ObjectKey key, ObjectNode object, Condition decision) {
-    var decided = object.deepCopy();
-    var now = Times.seconds(clock.instant());
-    Conditions.put(decided.withObjectProperty("status"), decision, now).put("lastUpdateTime", now);
-    client.put(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key, "approval", decided);
+  private void decide(ObjectKey key, CertificateSigningRequest object, Condition decision) {
+    var decided = object.copy();
+    var now = clock.instant();
+    Conditions.put(decided.editStatus(), decision, now).setLastUpdateTime(now);
+    client.put(CertificateSigningRequest.TYPE, key, "approval", decided);
   }
 }

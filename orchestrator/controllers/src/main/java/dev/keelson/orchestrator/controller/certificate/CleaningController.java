@@ -3,13 +3,12 @@ package dev.keelson.orchestrator.controller.certificate;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -19,12 +18,12 @@ public final class CleaningController implements Controller {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer requests;
+  private final Lister<CertificateSigningRequest> requests;
 
   public CleaningController(ControllerContext context) {
     this.client = context.client();
     this.clock = context.clock();
-    this.requests = context.informers().of(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
+    this.requests = context.informers().of(CertificateSigningRequest.TYPE);
   }
 
   @Override
@@ -40,8 +39,8 @@ public final class CleaningController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     requests.get(key).filter(request -> CleaningPlan.isOver(request, clock.instant()))
-        .ifPresent(request -> client.delete(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, key,
-            Deletion.background().ifUid(Metadata.uid(request))));
+        .ifPresent(request -> client.delete(CertificateSigningRequest.TYPE, key,
+            Deletion.background().ifUid(request.uid())));
     return Outcome.SETTLED;
   }
 }

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,20 +12,19 @@ final class CleaningPlan {
 
   private CleaningPlan() {}
 
-  static boolean isOver(JsonNode object, Instant now) {
+  static boolean isOver(CertificateSigningRequest object, Instant now) {
     var request = new Request(object);
     boolean answered = request.isDenied() || request.hasFailed()
         || (request.isApproved() && !request.certificate().isEmpty());
     if (answered) {
       return answeredAt(object).filter(time -> time.plus(AFTER_ANSWER).isBefore(now)).isPresent();
     }
-    return Pods.created(object).filter(time -> time.plus(UNANSWERED).isBefore(now)).isPresent();
+    return object.metadata().creationTimestamp().filter(time -> time.plus(UNANSWERED).isBefore(now)).isPresent();
   }
 
-  private static Optional<Instant> answeredAt(JsonNode object) {
-    return object.path("status").path("conditions").valueStream()
-        .flatMap(condition -> Pods.time(condition.path("lastUpdateTime"))
-            .or(() -> Pods.time(condition.path("lastTransitionTime"))).stream())
+  private static Optional<Instant> answeredAt(CertificateSigningRequest object) {
+    return object.status().conditions().stream()
+        .flatMap(condition -> condition.lastUpdateTime().or(condition::lastTransitionTime).stream())
         .max(Instant::compareTo);
   }
 }

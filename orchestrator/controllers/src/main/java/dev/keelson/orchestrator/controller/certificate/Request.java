@@ -1,51 +1,50 @@
 package dev.keelson.orchestrator.controller.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.pki.Signer;
 import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.pki.Usage;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads a CertificateSigningRequest. */
-record Request(JsonNode object) {
+record Request(CertificateSigningRequest object) {
   boolean isApproved() {
-    return Conditions.isTrue(object, "Approved");
+    return object.status().isTrue("Approved");
   }
 
   boolean isDenied() {
-    return Conditions.isTrue(object, "Denied");
+    return object.status().isTrue("Denied");
   }
 
   boolean hasFailed() {
-    return Conditions.isTrue(object, "Failed");
+    return object.status().isTrue("Failed");
   }
 
   /** Base64 of PEM; empty while there is none. */
   String certificate() {
-    return object.path("status").path("certificate").asText("");
+    return object.status().certificateText();
   }
 
   /** Empty for signers outside of the cluster. */
   Optional<Signer> signer() {
-    return Signer.of(object.path("spec").path("signerName").asText(""));
+    return Signer.of(object.spec().signerName());
   }
 
   /** Throws IllegalArgumentException when it cannot be read. */
   SigningRequest parsed() {
-    return SigningRequest.parse(Base64.getMimeDecoder().decode(object.path("spec").path("request").asText()));
+    return SigningRequest.parse(Base64.getMimeDecoder().decode(object.spec().requestText()));
   }
 
   Set<Usage> usages() {
     var usages = EnumSet.noneOf(Usage.class);
-    object.path("spec").path("usages").forEach(text -> Usage.of(text.asText()).ifPresent(usages::add));
+    object.spec().usages().texts().forEach(text -> Usage.of(text).ifPresent(usages::add));
     return usages;
   }
 
   String user() {
-    return object.path("spec").path("username").asText("");
+    return object.spec().username();
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.pki.ServingNames;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -26,7 +26,7 @@ final class ServingRules {
    *
    * @param apiAddresses of the Service {@code kubernetes}, and the virtual address of the API servers
    */
-  static Optional<String> objection(String node, ServingNames names, Indexer nodes,
+  static Optional<String> objection(String node, ServingNames names, Lister<Node> nodes,
       Collection<InetAddress> apiAddresses) {
     var own = nodes.get(ObjectKey.of(node));
     if (own.isEmpty()) {
@@ -46,7 +46,7 @@ final class ServingRules {
         return Optional.of(text + " is an address of the Kubernetes API");
       }
       var other = nodes.all().stream().filter(each -> addresses(each).anyMatch(address::equals))
-          .map(each -> ObjectKey.of(each).name()).filter(name -> !name.equals(node)).findFirst();
+          .map(Node::name).filter(name -> !name.equals(node)).findFirst();
       if (other.isPresent()) {
         return Optional.of(text + " is also an address of node " + other.get());
       }
@@ -54,8 +54,8 @@ final class ServingRules {
     return Optional.empty();
   }
 
-  private static Stream<InetAddress> addresses(JsonNode node) {
-    return node.at("/status/addresses").valueStream().filter(each -> each.path("type").asText().endsWith("IP"))
-        .flatMap(each -> IpSyntax.parse(each.path("address").asText()).stream());
+  private static Stream<InetAddress> addresses(Node node) {
+    return node.status().addresses().stream().filter(each -> each.type().endsWith("IP"))
+        .flatMap(each -> IpSyntax.parse(each.address()).stream());
   }
 }

@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.controller.certificate;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -15,11 +13,10 @@ import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.Signer;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -29,7 +26,7 @@ public final class SigningController implements Controller {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer requests;
+  private final Lister<CertificateSigningRequest> requests;
   private final Issuer issuer;
   private final Supplier<Identity> authority;
   private final Duration lifetimeMax;
@@ -39,7 +36,7 @@ public final class SigningController implements Controller {
       ControllerContext context, Issuer issuer, Supplier<Identity> authority, Duration lifetimeMax) {
     this.client = context.client();
     this.clock = context.clock();
-    this.requests = context.informers().of(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
+    this.requests = context.informers().of(CertificateSigningRequest.TYPE);
     this.issuer = issuer;
     this.authority = authority;
     this.lifetimeMax = lifetimeMax;
@@ -52,7 +49,7 @@ public final class SigningController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS);
+    sources.onEach(CertificateSigningRequest.TYPE);
   }
 
   @Override
@@ -61,25 +58,25 @@ public final class SigningController implements Controller {
       var request = new Request(object);
       boolean waits = request.isApproved() && !request.isDenied() && !request.hasFailed()
           && request.certificate().isEmpty();
-      request.signer().filter(_ -> waits).ifPresent(signer -> answer(object.deepCopy(), request, signer));
+      request.signer().filter(_ -> waits).ifPresent(signer -> answer(object.copy(), request, signer));
     });
     return Outcome.SETTLED;
   }
 
-  private void answer(ObjectNode object, Request request, Signer signer) {
-    var status = object.withObjectProperty("status");
+  private void answer(CertificateSigningRequest object, Request request, Signer signer) {
+    var status = object.editStatus();
     var objection = objection(request, signer);
     if (objection.isPresent()) {
-      var now = Times.seconds(clock.instant());
+      var now = clock.instant();
       Conditions.put(status, new Condition("Failed", "True", "SignerValidationFailure", objection.get()), now)
-          .put("lastUpdateTime", now);
+          .setLastUpdateTime(now);
     } else {
       var own = authority.get();
       var certificate = Signer.sign(issuer, own, request.parsed(), request.usages(), lifetime(object));
       var pem = Certificates.pem(own.chainOf(certificate));
-      status.put("certificate", Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
+      status.setCertificate(pem.getBytes(StandardCharsets.US_ASCII));
     }
-    client.updateStatus(ResourceTypes.CERTIFICATE_SIGNING_REQUESTS, object);
+    client.updateStatus(CertificateSigningRequest.TYPE, object);
   }
 
   private static Optional<String> objection(Request request, Signer signer) {
@@ -90,11 +87,11 @@ public final class SigningController implements Controller {
     }
   }
 
-  private Duration lifetime(ObjectNode object) {
-    var desired = object.path("spec").path("expirationSeconds");
-    if (!desired.isNumber() || desired.asLong() >= lifetimeMax.toSeconds()) {
+  private Duration lifetime(CertificateSigningRequest object) {
+    var desired = object.spec().expirationSeconds();
+    if (desired.isEmpty() || desired.getAsInt() >= lifetimeMax.toSeconds()) {
       return lifetimeMax;
     }
-    return desired.asLong() <= LIFETIME_MIN.toSeconds() ? LIFETIME_MIN : Duration.ofSeconds(desired.asLong());
+    return desired.getAsInt() <= LIFETIME_MIN.toSeconds() ? LIFETIME_MIN : Duration.ofSeconds(desired.getAsInt());
   }
 }

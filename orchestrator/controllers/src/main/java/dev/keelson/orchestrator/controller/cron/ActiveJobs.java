@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.controller.cron;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.controller.job.Jobs;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
  * @param lastSuccessfulTime when the latest job that succeeded did
  * @param notices what came to light
  */
-record ActiveJobs(List<JsonNode> active, Optional<Instant> lastSuccessfulTime, List<CronEvent> notices) {
+record ActiveJobs(List<ObjectReference> active, Optional<Instant> lastSuccessfulTime, List<CronEvent> notices) {
   ActiveJobs {
     active = List.copyOf(active);
     notices = List.copyOf(notices);
@@ -29,17 +32,18 @@ record ActiveJobs(List<JsonNode> active, Optional<Instant> lastSuccessfulTime, L
    *
    * @param lost uids of active jobs that the API server does not have either
    */
-  static ActiveJobs of(CronJob cronJob, List<ChildJob> jobs, Set<String> lost) {
+  static ActiveJobs of(CronJob cronJob, List<Job> jobs, Set<String> lost) {
     var notices = new ArrayList<CronEvent>();
-    var byUid = jobs.stream().collect(Collectors.toMap(ChildJob::uid, Function.identity()));
-    var active = new ArrayList<JsonNode>();
-    for (var reference : cronJob.active()) {
-      var uid = reference.path("uid").asText();
-      var finish = Optional.ofNullable(byUid.get(uid)).flatMap(ChildJob::finish);
+    var byUid = jobs.stream().collect(Collectors.toMap(Job::uid, Function.identity()));
+    var active = new ArrayList<ObjectReference>();
+    for (var reference : cronJob.status().active()) {
+      var uid = reference.uid();
+      var status = byUid.getOrDefault(uid, Job.ABSENT).status();
+      var finish = Stream.of(Jobs.COMPLETE, Jobs.FAILED).filter(status::isTrue).findFirst();
       finish.ifPresent(condition -> notices.add(CronEvent.normal("SawCompletedJob",
-          "Saw completed job: %s, condition: %s".formatted(reference.path("name").asText(), condition))));
+          "Saw completed job: %s, condition: %s".formatted(reference.name(), condition))));
       if (lost.contains(uid)) {
-        notices.add(CronEvent.normal("MissingJob", "Active job went missing: " + reference.path("name").asText()));
+        notices.add(CronEvent.normal("MissingJob", "Active job went missing: " + reference.name()));
       } else if (finish.isEmpty()) {
         active.add(reference);
       }
@@ -47,27 +51,28 @@ record ActiveJobs(List<JsonNode> active, Optional<Instant> lastSuccessfulTime, L
     for (var job : unexpected(cronJob, jobs)) {
       notices.add(CronEvent.warning(
           "UnexpectedJob", "Saw a job that the controller did not create or forgot: " + job.name()));
-      if (JobCreation.isScheduled(job.object())) {
-        active.add(JobCreation.reference(job.object()));
+      if (JobCreation.isScheduled(job)) {
+        active.add(JobCreation.reference(job));
       }
     }
     return new ActiveJobs(active, lastSuccess(cronJob, jobs), notices);
   }
 
   /** Unfinished jobs that the status does not name. */
-  static List<ChildJob> unexpected(CronJob cronJob, List<ChildJob> jobs) {
-    var known = cronJob.active().stream().map(reference -> reference.path("uid").asText()).collect(Collectors.toSet());
-    return jobs.stream().filter(job -> !job.isFinished() && !known.contains(job.uid())).toList();
+  static List<Job> unexpected(CronJob cronJob, List<Job> jobs) {
+    var known = cronJob.status().active().stream().map(ObjectReference::uid).collect(Collectors.toSet());
+    return jobs.stream().filter(job -> !Jobs.isFinished(job) && !known.contains(job.uid())).toList();
   }
 
   /** Active jobs that are not among those there are. */
-  static List<JsonNode> missing(CronJob cronJob, List<ChildJob> jobs) {
-    var there = jobs.stream().map(ChildJob::uid).collect(Collectors.toSet());
-    return cronJob.active().stream().filter(reference -> !there.contains(reference.path("uid").asText())).toList();
+  static List<ObjectReference> missing(CronJob cronJob, List<Job> jobs) {
+    var there = jobs.stream().map(Job::uid).collect(Collectors.toSet());
+    return cronJob.status().active().stream().filter(reference -> !there.contains(reference.uid())).toList();
   }
 
-  private static Optional<Instant> lastSuccess(CronJob cronJob, List<ChildJob> jobs) {
-    var successes = jobs.stream().filter(ChildJob::hasSucceeded).flatMap(job -> job.completionTime().stream());
-    return Stream.concat(cronJob.lastSuccessfulTime().stream(), successes).max(Instant::compareTo);
+  private static Optional<Instant> lastSuccess(CronJob cronJob, List<Job> jobs) {
+    var successes = jobs.stream().map(Job::status).filter(status -> status.isTrue(Jobs.COMPLETE))
+        .flatMap(status -> status.completionTime().stream());
+    return Stream.concat(cronJob.status().lastSuccessfulTime().stream(), successes).max(Instant::compareTo);
   }
 }

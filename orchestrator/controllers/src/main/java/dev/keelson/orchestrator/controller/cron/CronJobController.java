@@ -1,25 +1,23 @@
 package dev.keelson.orchestrator.controller.cron;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.batch.v1.ConcurrencyPolicy;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.CronJobStatus;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -34,15 +32,15 @@ public final class CronJobController implements Controller {
   private final ApiClient client;
   private final EventRecorder events;
   private final InstantSource clock;
-  private final Indexer cronJobs;
-  private final Indexer jobs;
+  private final Lister<CronJob> cronJobs;
+  private final Lister<Job> jobs;
 
   public CronJobController(ControllerContext context) {
     client = context.client();
     events = context.events();
     clock = context.clock();
-    cronJobs = context.informers().of(ResourceTypes.CRON_JOBS);
-    jobs = context.informers().of(ResourceTypes.JOBS);
+    cronJobs = context.informers().of(CronJob.TYPE);
+    jobs = context.informers().of(Job.TYPE);
   }
 
   @Override
@@ -52,22 +50,23 @@ public final class CronJobController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.CRON_JOBS);
-    sources.on(ResourceTypes.JOBS, job -> OwnerReferences.controllerName(job, "batch", "CronJob").stream()
-        .map(name -> new ObjectKey(Metadata.namespace(job), name)));
+    sources.onEach(CronJob.TYPE);
+    sources.on(Job.TYPE, job -> OwnerReferences.controllerName(job, CronJob.TYPE).stream()
+        .map(name -> new ObjectKey(job.namespace(), name)));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     var cached = cronJobs.get(key);
-    return cached.isEmpty() ? Outcome.SETTLED : pass(new CronJob(cached.get()));
+    return cached.isEmpty() ? Outcome.SETTLED : pass(cached.get());
   }
 
   private Outcome pass(CronJob cached) {
     var now = clock.instant();
-    var cachedJobs = jobs.controlledBy(Metadata.uid(cached.object())).stream().map(ChildJob::new).toList();
+    var cachedJobs = jobs.controlledBy(cached.uid());
     var cronJob = refreshed(cached, cachedJobs, now);
-    boolean excludesOthers = cronJob.concurrency() != CronJob.Concurrency.ALLOW;
+    var policy = cronJob.spec().concurrencyPolicy();
+    boolean excludesOthers = policy == ConcurrencyPolicy.FORBID || policy == ConcurrencyPolicy.REPLACE;
     var children = excludesOthers && mayStart(cronJob, cachedJobs, now) ? listed(cronJob) : cachedJobs;
     var activeJobs = ActiveJobs.of(cronJob, children, lost(cronJob, children));
     var plan = CronPlan.of(cronJob, activeJobs, now);
@@ -75,7 +74,7 @@ public final class CronJobController implements Controller {
         cronEvent));
     var active = new ArrayList<>(activeJobs.active());
     plan.replaced().forEach(reference -> {
-      delete(cronJob, reference.path("name").asText(), reference.path("uid").asText());
+      delete(cronJob, reference.name(), reference.uid());
       active.remove(reference);
     });
     plan.start().map(time -> start(cronJob, time)).ifPresent(active::add);
@@ -88,51 +87,50 @@ public final class CronJobController implements Controller {
    * Reads the cron job from the API server in the two cases in which an outdated cache would do harm: before a job is
    * started while the cached status is incomplete, and when an unknown job is running.
    */
-  private CronJob refreshed(CronJob cached, List<ChildJob> cachedJobs, Instant now) {
+  private CronJob refreshed(CronJob cached, List<Job> cachedJobs, Instant now) {
     boolean matters = !ActiveJobs.unexpected(cached, cachedJobs).isEmpty() || mayStart(cached, cachedJobs, now);
-    return matters ? new CronJob(client.get(ResourceTypes.CRON_JOBS, ObjectKey.of(cached.object()))) : cached;
+    return matters ? client.get(CronJob.TYPE, ObjectKey.of(cached)) : cached;
   }
 
   /** Whether a job can be started now if no other jobs are running than the known ones. */
-  private static boolean mayStart(CronJob cronJob, List<ChildJob> cachedJobs, Instant now) {
+  private static boolean mayStart(CronJob cronJob, List<Job> cachedJobs, Instant now) {
     var unobserved = uids(ActiveJobs.missing(cronJob, cachedJobs).stream());
     return CronPlan.of(cronJob, ActiveJobs.of(cronJob, cachedJobs, unobserved), now).start().isPresent();
   }
 
-  private static Set<String> uids(Stream<JsonNode> references) {
-    return references.map(reference -> reference.path("uid").asText()).collect(Collectors.toSet());
+  private static Set<String> uids(Stream<ObjectReference> references) {
+    return references.map(ObjectReference::uid).collect(Collectors.toSet());
   }
 
   /**
    * Reads the jobs from the API server. A running job may be missing in the cache and in the status, if the previous
    * leader created it and could not record it.
    */
-  private List<ChildJob> listed(CronJob cronJob) {
-    return client.list(ResourceTypes.JOBS, Selection.of(Metadata.namespace(cronJob.object()))).items().stream()
+  private List<Job> listed(CronJob cronJob) {
+    return client.list(Job.TYPE, Selection.of(cronJob.namespace())).stream()
         .filter(job -> isOwn(cronJob, job))
-        .map(ChildJob::new)
         .toList();
   }
 
   /** Active jobs that are really gone: the cache of jobs may be behind. */
-  private Set<String> lost(CronJob cronJob, List<ChildJob> children) {
+  private Set<String> lost(CronJob cronJob, List<Job> children) {
     return uids(ActiveJobs.missing(cronJob, children).stream().filter(reference -> !isThere(cronJob, reference)));
   }
 
-  private boolean isThere(CronJob cronJob, JsonNode reference) {
-    return fetch(cronJob, reference.path("name").asText())
-        .map(job -> Metadata.uid(job).equals(reference.path("uid").asText()))
+  private boolean isThere(CronJob cronJob, ObjectReference reference) {
+    return fetch(cronJob, reference.name())
+        .map(job -> job.uid().equals(reference.uid()))
         .orElse(false);
   }
 
-  private Optional<ObjectNode> fetch(CronJob cronJob, String name) {
-    return client.find(ResourceTypes.JOBS, new ObjectKey(Metadata.namespace(cronJob.object()), name));
+  private Optional<Job> fetch(CronJob cronJob, String name) {
+    return client.find(Job.TYPE, new ObjectKey(cronJob.namespace(), name));
   }
 
   private void delete(CronJob cronJob, String name, String uid) {
-    var key = new ObjectKey(Metadata.namespace(cronJob.object()), name);
+    var key = new ObjectKey(cronJob.namespace(), name);
     try {
-      if (client.deleteIfThere(ResourceTypes.JOBS, key, Deletion.background().ifUid(uid))) {
+      if (client.deleteIfThere(Job.TYPE, key, Deletion.background().ifUid(uid))) {
         recordEvent(cronJob, CronEvent.normal("SuccessfulDelete", "Deleted job " + name));
       }
     } catch (Refusal refusal) {
@@ -142,16 +140,16 @@ public final class CronJobController implements Controller {
   }
 
   /** A reference to the job for that time, made now or by a pass that could not write it down. */
-  private JsonNode start(CronJob cronJob, Instant time) {
+  private ObjectReference start(CronJob cronJob, Instant time) {
     var job = JobCreation.job(cronJob, time);
     try {
-      var created = client.create(ResourceTypes.JOBS, Metadata.namespace(job), job);
-      recordEvent(cronJob, CronEvent.normal("SuccessfulCreate", "Created job " + Metadata.name(created)));
+      var created = client.create(Job.TYPE, job.namespace(), job);
+      recordEvent(cronJob, CronEvent.normal("SuccessfulCreate", "Created job " + created.name()));
       return JobCreation.reference(created);
     } catch (Refusal refusal) {
       var known = refusal.reason() == Reason.ALREADY_EXISTS
-          ? fetch(cronJob, Metadata.name(job)).filter(it -> isOwn(cronJob, it))
-          : Optional.<ObjectNode>empty();
+          ? fetch(cronJob, job.name()).filter(it -> isOwn(cronJob, it))
+          : Optional.<Job>empty();
       if (known.isEmpty()) {
         recordEvent(cronJob, CronEvent.warning("FailedCreate", "Error creating job: " + refusal.text()));
         throw refusal;
@@ -160,34 +158,29 @@ public final class CronJobController implements Controller {
     }
   }
 
-  private static boolean isOwn(CronJob cronJob, ObjectNode job) {
-    return OwnerReferences.controllerUid(job).equals(Metadata.uid(cronJob.object()));
+  private static boolean isOwn(CronJob cronJob, Job job) {
+    return OwnerReferences.controllerUid(job).equals(cronJob.uid());
   }
 
-  private void write(CronJob cronJob, ActiveJobs activeJobs, List<JsonNode> active, Optional<Instant> started) {
-    var status = cronJob.object().path("status") instanceof ObjectNode known
-        ? known.deepCopy() : JsonNodeFactory.instance.objectNode();
-    status.remove("active");
-    active.forEach(reference -> status.withArrayProperty("active").add(reference.deepCopy()));
-    started.ifPresent(time -> status.put("lastScheduleTime", Times.seconds(time)));
-    activeJobs.lastSuccessfulTime().ifPresent(time -> status.put("lastSuccessfulTime", Times.seconds(time)));
-    if (!Trees.same(status, cronJob.object().path("status"))) {
-      write(cronJob.object(), status);
+  private void write(CronJob cronJob, ActiveJobs activeJobs, List<ObjectReference> active, Optional<Instant> started) {
+    var status = cronJob.status().copy().setActive(active.stream().map(ObjectReference::copy).toList()).omitEmpty();
+    started.ifPresent(status::setLastScheduleTime);
+    activeJobs.lastSuccessfulTime().ifPresent(status::setLastSuccessfulTime);
+    if (!status.sameAs(cronJob.status())) {
+      write(cronJob, status);
     }
   }
 
   /** A started job must not be lost because a label has changed meanwhile, so only the status has to be unchanged. */
-  private void write(ObjectNode read, ObjectNode status) {
-    var changed = read.deepCopy();
-    changed.set("status", status);
+  private void write(CronJob read, CronJobStatus status) {
     try {
-      client.updateStatus(ResourceTypes.CRON_JOBS, changed);
+      client.updateStatus(CronJob.TYPE, read.copy().setStatus(status));
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.CONFLICT) {
         throw refusal;
       }
-      var latest = client.get(ResourceTypes.CRON_JOBS, ObjectKey.of(read));
-      if (!Metadata.uid(latest).equals(Metadata.uid(read)) || !Trees.same(latest.path("status"), read.path("status"))) {
+      var latest = client.get(CronJob.TYPE, ObjectKey.of(read));
+      if (!latest.uid().equals(read.uid()) || !latest.status().sameAs(read.status())) {
         throw refusal;
       }
       write(latest, status);
@@ -195,6 +188,6 @@ public final class CronJobController implements Controller {
   }
 
   private void recordEvent(CronJob cronJob, CronEvent cronEvent) {
-    events.record(cronJob.object(), cronEvent.type(), cronEvent.reason(), cronEvent.message());
+    events.record(cronJob, cronEvent.type(), cronEvent.reason(), cronEvent.message());
   }
 }

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.controller.cron;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.batch.v1.ConcurrencyPolicy;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +24,7 @@ import java.util.Optional;
 record CronPlan(
     Optional<Instant> start,
     Optional<Instant> begun,
-    List<JsonNode> replaced,
+    List<ObjectReference> replaced,
     List<CronEvent> notices,
     Optional<Duration> again) {
   /** Waking a little late finds the time passed; a little early would find nothing, and wait for the next. */
@@ -40,20 +42,21 @@ record CronPlan(
     if (cronJob.isDeleting()) {
       return idle(List.of());
     }
+    var zone = cronJob.spec().timeZone().orElse("");
     try {
-      Timetable.zone(cronJob.timeZone());
+      Timetable.zone(zone);
     } catch (InvalidValue unknown) {
       return idle(List.of(CronEvent.warning("UnknownTimeZone",
-          "invalid timeZone: \"%s\": %s".formatted(cronJob.timeZone(), unknown.text()))));
+          "invalid timeZone: \"%s\": %s".formatted(zone, unknown.text()))));
     }
-    if (cronJob.isSuspended()) {
+    if (cronJob.spec().suspend().orElse(false)) {
       return idle(List.of());
     }
     try {
-      return of(cronJob, activeJobs, now, Timetable.parse(cronJob.schedule(), cronJob.timeZone()));
+      return of(cronJob, activeJobs, now, Timetable.parse(cronJob.spec().schedule(), zone));
     } catch (InvalidValue wrong) {
       return idle(List.of(CronEvent.warning("UnparseableSchedule",
-          "unparseable schedule: \"%s\" : %s".formatted(cronJob.schedule(), wrong.text()))));
+          "unparseable schedule: \"%s\" : %s".formatted(cronJob.spec().schedule(), wrong.text()))));
     }
   }
 
@@ -62,8 +65,8 @@ record CronPlan(
   }
 
   private static CronPlan of(CronJob cronJob, ActiveJobs activeJobs, Instant now, Timetable timetable) {
-    var missedRun = cronJob.missedRun(now, timetable, true);
-    var again = cronJob.missedRun(now, timetable, false).untilNext(now, timetable).map(LATER::plus);
+    var missedRun = missedRun(cronJob, now, timetable, true);
+    var again = missedRun(cronJob, now, timetable, false).untilNext(now, timetable).map(LATER::plus);
     var notices = new ArrayList<CronEvent>();
     if (missedRun.isTooMany()) {
       notices.add(CronEvent.warning("TooManyMissedTimes", "too many missed start times. Set or decrease"
@@ -75,24 +78,33 @@ record CronPlan(
     }
     var objection = objection(cronJob, activeJobs, now, due.get());
     objection.ifPresent(notices::add);
-    boolean replaces = cronJob.concurrency() == CronJob.Concurrency.REPLACE && objection.isEmpty();
+    boolean replaces = cronJob.spec().concurrencyPolicy() == ConcurrencyPolicy.REPLACE && objection.isEmpty();
     return new CronPlan(due.filter(_ -> objection.isEmpty()), Optional.empty(),
         replaces ? activeJobs.active() : List.of(), notices, again);
   }
 
+  /** What was missed until now; with a deadline, only what is not too late. */
+  private static MissedRun missedRun(CronJob cronJob, Instant now, Timetable timetable, boolean withinDeadline) {
+    var since = cronJob.status().lastScheduleTime().or(cronJob.metadata()::creationTimestamp).orElse(Instant.EPOCH);
+    var deadline = cronJob.spec().startingDeadlineSeconds();
+    var earliest = withinDeadline && deadline.isPresent() ? now.minusSeconds(deadline.getAsLong()) : since;
+    return MissedRun.since(earliest.isAfter(since) ? earliest : since, now, timetable);
+  }
+
   /** Whether the run of that time has begun already. */
   private static boolean isDone(CronJob cronJob, ActiveJobs activeJobs, Instant time) {
-    var name = cronJob.jobName(time);
-    return cronJob.lastScheduleTime().filter(time::equals).isPresent()
-        || activeJobs.active().stream().anyMatch(reference -> reference.path("name").asText().equals(name));
+    var name = JobCreation.jobName(cronJob, time);
+    return cronJob.status().lastScheduleTime().filter(time::equals).isPresent()
+        || activeJobs.active().stream().anyMatch(reference -> reference.name().equals(name));
   }
 
   private static Optional<CronEvent> objection(CronJob cronJob, ActiveJobs activeJobs, Instant now, Instant due) {
-    if (cronJob.startingDeadlineSeconds().filter(seconds -> due.plusSeconds(seconds).isBefore(now)).isPresent()) {
+    var deadline = cronJob.spec().startingDeadlineSeconds();
+    if (deadline.isPresent() && due.plusSeconds(deadline.getAsLong()).isBefore(now)) {
       return Optional.of(CronEvent.warning("MissSchedule",
           "Missed scheduled time to start a job: " + RFC_1123.format(due.atOffset(ZoneOffset.UTC))));
     }
-    if (cronJob.concurrency() == CronJob.Concurrency.FORBID && !activeJobs.active().isEmpty()) {
+    if (cronJob.spec().concurrencyPolicy() == ConcurrencyPolicy.FORBID && !activeJobs.active().isEmpty()) {
       return Optional.of(CronEvent.normal("JobAlreadyActive",
           "Not starting job because prior execution is running and concurrency policy is Forbid"));
     }

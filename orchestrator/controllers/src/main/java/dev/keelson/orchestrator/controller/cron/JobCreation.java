@@ -1,9 +1,10 @@
 package dev.keelson.orchestrator.controller.cron;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -16,27 +17,26 @@ final class JobCreation {
   private JobCreation() {}
 
   /** The job for a time of the timetable. */
-  static ObjectNode job(CronJob cronJob, Instant time) {
-    var template = cronJob.jobTemplate();
-    var job = JsonNodeFactory.instance.objectNode().put("apiVersion", "batch/v1").put("kind", "Job");
-    var metadata = job.putObject("metadata")
-        .put("name", cronJob.jobName(time))
-        .put("namespace", Metadata.namespace(cronJob.object()));
-    for (var field : List.of("labels", "annotations")) {
-      var value = template.path("metadata").path(field);
-      if (!value.isEmpty()) {
-        metadata.set(field, value.deepCopy());
-      }
-    }
-    metadata.withObjectProperty("annotations").put(SCHEDULED, inZone(time, cronJob.timeZone()));
-    metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(cronJob.object()));
-    job.set("spec", template.path("spec").deepCopy());
-    return job;
+  static Job job(CronJob cronJob, Instant time) {
+    var template = cronJob.spec().jobTemplate();
+    var metadata = ObjectMeta.empty()
+        .setName(jobName(cronJob, time))
+        .setNamespace(cronJob.namespace())
+        .setLabels(template.metadata().labels())
+        .setAnnotations(template.metadata().annotations())
+        .setOwnerReferences(List.of(OwnerReferences.controlledBy(cronJob)));
+    metadata.editAnnotations().put(SCHEDULED, inZone(time, cronJob.spec().timeZone().orElse("")));
+    return Job.create().setMetadata(metadata.omitEmpty()).setSpec(template.spec().copy());
+  }
+
+  /** The name of the job for a time: the same for the same minute. */
+  static String jobName(CronJob cronJob, Instant time) {
+    return cronJob.name() + "-" + time.getEpochSecond() / 60;
   }
 
   /** Whether the timetable is why there is this job; people make jobs from cron jobs, too. */
-  static boolean isScheduled(ObjectNode job) {
-    return job.path("metadata").path("annotations").has(SCHEDULED);
+  static boolean isScheduled(Job job) {
+    return job.metadata().annotations().containsKey(SCHEDULED);
   }
 
   private static String inZone(Instant time, String zone) {
@@ -45,13 +45,13 @@ final class JobCreation {
   }
 
   /** A reference to a job that was created, for the status. */
-  static ObjectNode reference(ObjectNode job) {
-    return JsonNodeFactory.instance.objectNode()
-        .put("kind", "Job")
-        .put("namespace", Metadata.namespace(job))
-        .put("name", Metadata.name(job))
-        .put("uid", Metadata.uid(job))
-        .put("apiVersion", "batch/v1")
-        .put("resourceVersion", Metadata.resourceVersion(job));
+  static ObjectReference reference(Job job) {
+    return ObjectReference.empty()
+        .setKind("Job")
+        .setNamespace(job.namespace())
+        .setName(job.name())
+        .setUid(job.uid())
+        .setApiVersion("batch/v1")
+        .setResourceVersion(job.metadata().resourceVersion());
   }
 }

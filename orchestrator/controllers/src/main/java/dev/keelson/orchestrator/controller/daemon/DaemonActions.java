@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,29 +64,29 @@ final class DaemonActions {
   }
 
   private Duration waiting(Fleet fleet, DaemonPod pod) {
-    return failures.waiting(ObjectKey.of(fleet.set().object()), pod.node(), fleet.now());
+    return failures.waiting(ObjectKey.of(fleet.set()), pod.node(), fleet.now());
   }
 
   private void recordEvent(DaemonSet set, DaemonPod pod) {
-    var path = Metadata.namespace(pod.object()) + "/" + pod.name();
+    var path = pod.object().namespace() + "/" + pod.name();
     if (pod.hasFailed()) {
-      events.record(set.object(), EventType.WARNING, "FailedDaemonPod",
+      events.record(set, EventType.WARNING, "FailedDaemonPod",
           "Found failed daemon pod %s on node %s, will try to kill it".formatted(path, pod.node()));
     } else {
-      events.record(set.object(), EventType.NORMAL, "SucceededDaemonPod",
+      events.record(set, EventType.NORMAL, "SucceededDaemonPod",
           "Found succeeded daemon pod %s on node %s, will try to delete it".formatted(path, pod.node()));
     }
   }
 
   private Work work(Fleet fleet, List<String> nodes, List<DaemonPod> surplus, Optional<Duration> pause) {
     var set = fleet.set();
-    var key = ObjectKey.of(set.object());
+    var key = ObjectKey.of(set);
     var deletions = slowStart.run(surplus.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(pod -> () -> {
-      pods.delete(pod.object(), set.object());
+      pods.delete(pod.object(), set);
       expectations.deleted(key, pod.object());
     }).toList());
     var creations = slowStart.run(nodes.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(node -> () ->
-        expectations.created(key, pods.create(DaemonPodForm.pod(set, node, fleet.hash()), set.object()))).toList());
+        expectations.created(key, pods.create(DaemonPodForm.pod(set, node, fleet.hash()), set))).toList());
     return new Work(deletions.successes() + creations.successes(),
         deletions.failure().or(creations::failure).filter(failure -> !PodWriter.isNamespaceEnding(failure)), pause);
   }

@@ -55,7 +55,7 @@ record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<Daemon
           running.add(pod);
         }
       }
-      if (fleet.set().maxSurge(fleet.desired()) == 0) {
+      if (DaemonSets.maxSurge(fleet.set(), fleet.desired()) == 0) {
         deletions.addAll(running.subList(Math.min(1, running.size()), running.size()));
       } else if (running.isEmpty() && suitability.shouldRun()) {
         // A pod that is being deleted does not count as unavailable here, because with surging the next one does not

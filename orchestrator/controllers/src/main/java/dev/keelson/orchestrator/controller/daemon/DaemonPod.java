@@ -2,39 +2,38 @@ package dev.keelson.orchestrator.controller.daemon;
 
 import static java.util.Comparator.comparing;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Instant;
 import java.util.Comparator;
 
 /** A pod that belongs to a daemon set. */
-record DaemonPod(ObjectNode object) {
+record DaemonPod(Pod object) {
   static final String HASH = "controller-revision-hash";
 
   /** Where one is enough, the first of these stays. */
-  static final Comparator<DaemonPod> OLDEST_FIRST = comparing((DaemonPod pod) -> Pods.nodeName(pod.object).isEmpty())
-      .thenComparing(pod -> Pods.created(pod.object).orElse(Instant.MAX))
+  static final Comparator<DaemonPod> OLDEST_FIRST = comparing((DaemonPod pod) -> !pod.isScheduled())
+      .thenComparing(pod -> pod.object.metadata().creationTimestamp().orElse(Instant.MAX))
       .thenComparing(DaemonPod::name);
 
   String name() {
-    return Metadata.name(object);
+    return object.name();
   }
 
   /** The node that it runs on or was created for; empty for a pod that this controller has not created. */
   String node() {
-    var assigned = Pods.nodeName(object);
+    var assigned = object.spec().nodeName();
     return assigned.isEmpty() ? intended() : assigned;
   }
 
   private String intended() {
-    var terms = object.path("spec").path("affinity").path("nodeAffinity")
-        .path("requiredDuringSchedulingIgnoredDuringExecution").path("nodeSelectorTerms");
+    var terms = object.spec().affinity().nodeAffinity()
+        .requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms();
     for (var term : terms) {
-      for (var field : term.path("matchFields")) {
-        if (field.path("key").asText().equals("metadata.name") && field.path("values").size() == 1) {
-          return field.path("values").get(0).asText();
+      for (var field : term.matchFields()) {
+        if (field.key().equals("metadata.name") && field.values().size() == 1) {
+          return field.values().getFirst();
         }
       }
     }
@@ -42,23 +41,23 @@ record DaemonPod(ObjectNode object) {
   }
 
   boolean isScheduled() {
-    return !Pods.nodeName(object).isEmpty();
+    return !object.spec().nodeName().isEmpty();
   }
 
   boolean isOf(String hash) {
-    return object.path("metadata").path("labels").path(HASH).asText("").equals(hash);
+    return object.label(HASH).equals(hash);
   }
 
   boolean isDeleting() {
-    return Pods.isDeleting(object);
+    return object.isDeleting();
   }
 
   boolean hasFailed() {
-    return PodPhase.of(object).equals("Failed");
+    return object.status().phase() == PodPhase.FAILED;
   }
 
   boolean hasSucceeded() {
-    return PodPhase.of(object).equals("Succeeded");
+    return object.status().phase() == PodPhase.SUCCEEDED;
   }
 
   boolean isReady() {

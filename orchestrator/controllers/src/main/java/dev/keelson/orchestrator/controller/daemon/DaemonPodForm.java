@@ -1,23 +1,28 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Templates;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.core.v1.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.util.List;
 
 /** Creates the pods of a daemon set: each for one node, with additional tolerations. */
 final class DaemonPodForm {
   private DaemonPodForm() {}
 
-  static ObjectNode pod(DaemonSet set, String node, String hash) {
-    var pod = Templates.pod(set.template(), set.object());
-    Metadata.of(pod).withObjectProperty("labels").put(DaemonPod.HASH, hash);
-    var spec = pod.withObjectProperty("spec");
-    spec.set("tolerations", Tolerations.of(set).all());
+  static Pod pod(DaemonSet set, String node, String hash) {
+    var pod = Templates.pod(set.spec().template(), set);
+    pod.editMetadata().editLabels().put(DaemonPod.HASH, hash);
+    var spec = pod.editSpec();
+    spec.setTolerations(Tolerations.of(set).all());
     // The old terms have already decided which node is right; the scheduler only gets the result.
-    var required = spec.withObjectProperty("affinity").withObjectProperty("nodeAffinity")
-        .putObject("requiredDuringSchedulingIgnoredDuringExecution");
-    required.putArray("nodeSelectorTerms").addObject().putArray("matchFields").addObject()
-        .put("key", "metadata.name").put("operator", "In").putArray("values").add(node);
+    var named = NodeSelectorRequirement.empty()
+        .setKey("metadata.name").setOperator(NodeSelectorOperator.IN).setValues(List.of(node));
+    spec.editAffinity().editNodeAffinity().setRequiredDuringSchedulingIgnoredDuringExecution(
+        NodeSelector.empty().setNodeSelectorTerms(List.of(NodeSelectorTerm.empty().setMatchFields(List.of(named)))));
     return pod;
   }
 }

@@ -1,21 +1,23 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.history.Naming;
-import dev.keelson.orchestrator.controller.history.Revision;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper.Revisions;
+import dev.keelson.orchestrator.controller.history.RevisionOwner;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSetStatus;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -28,8 +30,8 @@ import java.util.stream.Stream;
 public final class DaemonSetController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer sets;
-  private final Indexer nodes;
+  private final Lister<DaemonSet> sets;
+  private final Lister<Node> nodes;
   private final DaemonPods pods;
   private final RevisionKeeper revisions;
   private final FailureMemory failures = new FailureMemory();
@@ -38,11 +40,11 @@ public final class DaemonSetController implements Controller {
   public DaemonSetController(ControllerContext context) {
     client = context.client();
     clock = context.clock();
-    sets = context.informers().of(ResourceTypes.DAEMON_SETS);
-    nodes = context.informers().of(ResourceTypes.NODES);
+    sets = context.informers().of(DaemonSet.TYPE);
+    nodes = context.informers().of(Node.TYPE);
     pods = new DaemonPods(context);
-    revisions = new RevisionKeeper(client, ResourceTypes.DAEMON_SETS,
-        context.informers().of(ResourceTypes.CONTROLLER_REVISIONS), Naming.DAEMON_SET);
+    revisions = new RevisionKeeper(client, DaemonSet.TYPE,
+        context.informers().of(ControllerRevision.TYPE), Naming.DAEMON_SET);
     actions = new DaemonActions(new PodWriter(client, context.events()), context.events(), pods.expectations(),
         failures, new SlowStart(context.threads()));
   }
@@ -54,13 +56,13 @@ public final class DaemonSetController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.DAEMON_SETS);
-    sources.on(ResourceTypes.CONTROLLER_REVISIONS, (_, after) -> after.ifPresent(revisions::noted));
-    sources.on(ResourceTypes.PODS, (before, after) -> {
+    sources.onEach(DaemonSet.TYPE);
+    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::noted));
+    sources.on(Pod.TYPE, (before, after) -> {
       after.ifPresent(pods::noted);
       Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::setsOf).distinct().forEach(sources::wake);
     });
-    sources.on(ResourceTypes.NODES, (before, after) -> {
+    sources.on(Node.TYPE, (before, after) -> {
       if (before.isEmpty() || after.isEmpty() || matters(before.get(), after.get())) {
         sets.all().forEach(set -> sources.wake(ObjectKey.of(set)));
       }
@@ -68,14 +70,14 @@ public final class DaemonSetController implements Controller {
   }
 
   /** Nodes update their status all the time, but only labels and taints affect where pods can run. */
-  private static boolean matters(ObjectNode before, ObjectNode after) {
-    return !Trees.same(before.path("metadata").path("labels"), after.path("metadata").path("labels"))
-        || !Trees.same(before.path("spec").path("taints"), after.path("spec").path("taints"));
+  private static boolean matters(Node before, Node after) {
+    return !before.metadata().labels().equals(after.metadata().labels())
+        || !before.spec().taints().equals(after.spec().taints());
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    var set = sets.get(key).map(DaemonSet::new);
+    var set = sets.get(key);
     if (set.isEmpty()) {
       pods.expectations().forget(key);
       failures.forget(key);
@@ -86,13 +88,13 @@ public final class DaemonSetController implements Controller {
 
   private Outcome pass(ObjectKey key, DaemonSet set) {
     boolean caughtUp = pods.expectations().areMet(key);
-    var history = revisions.of(set.object());
+    var history = revisions.of(RevisionOwner.of(set));
     var hash = history.newest().label(DaemonPod.HASH);
     var fleet = Fleet.of(set, nodes.all(), pods.of(set), hash, clock.instant());
     var work = caughtUp ? actions.carryOut(fleet)
         : new DaemonActions.Work(0, Optional.empty(), Optional.of(pods.expectations().timeLeft(key)));
     if (caughtUp && work.changes() == 0) {
-      revisions.trim(history, live(fleet, history), set.revisionHistoryLimit());
+      revisions.trim(history, live(fleet, history), set.spec().revisionHistoryLimit().orElse(10));
     }
     write(set, DaemonStatus.of(fleet, caughtUp, history.collisions()));
     if (work.failure().isPresent()) {
@@ -106,7 +108,7 @@ public final class DaemonSetController implements Controller {
 
   private static Set<String> live(Fleet fleet, Revisions history) {
     var live = new HashSet<String>();
-    for (Revision revision : history.all()) {
+    for (ControllerRevision revision : history.all()) {
       var hash = revision.label(DaemonPod.HASH);
       if (hash.equals(fleet.hash())
           || fleet.pods().values().stream().flatMap(List::stream).anyMatch(pod -> pod.isOf(hash))) {
@@ -116,11 +118,9 @@ public final class DaemonSetController implements Controller {
     return live;
   }
 
-  private void write(DaemonSet set, ObjectNode status) {
-    if (!Trees.same(status, set.object().path("status"))) {
-      var changed = set.object().deepCopy();
-      changed.set("status", status);
-      client.updateStatus(ResourceTypes.DAEMON_SETS, changed);
+  private void write(DaemonSet set, DaemonSetStatus status) {
+    if (!status.sameAs(set.status())) {
+      client.updateStatus(DaemonSet.TYPE, set.copy().setStatus(status));
     }
   }
 }

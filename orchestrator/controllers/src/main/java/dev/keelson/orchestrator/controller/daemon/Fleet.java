@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ record Fleet(
     pods = new TreeMap<>(pods);
   }
 
-  static Fleet of(DaemonSet set, List<ObjectNode> nodes, List<DaemonPod> pods, String hash, Instant now) {
+  static Fleet of(DaemonSet set, List<Node> nodes, List<DaemonPod> pods, String hash, Instant now) {
     var suitabilities = new TreeMap<String, Suitability>();
-    nodes.forEach(node -> suitabilities.put(Metadata.name(node), Suitability.of(set, node)));
+    nodes.forEach(node -> suitabilities.put(node.name(), Suitability.of(set, node)));
     var byNode = new TreeMap<String, List<DaemonPod>>();
     pods.stream().sorted(DaemonPod.OLDEST_FIRST)
         .forEach(pod -> byNode.computeIfAbsent(pod.node(), _ -> new ArrayList<>()).add(pod));
@@ -37,7 +37,7 @@ record Fleet(
   }
 
   boolean isAvailable(DaemonPod pod) {
-    return pod.isAvailable(set.minReadySeconds(), now);
+    return pod.isAvailable(set.spec().minReadySeconds(), now);
   }
 
   /** On how many nodes there should be a pod. */

@@ -33,10 +33,10 @@ record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
   }
 
   static RolloutPlan of(Fleet fleet) {
-    if (fleet.set().updatesOnDelete()) {
+    if (DaemonSets.updatesOnDelete(fleet.set())) {
       return NOTHING;
     }
-    return fleet.set().maxSurge(fleet.desired()) == 0 ? replacing(fleet) : surging(fleet);
+    return DaemonSets.maxSurge(fleet.set(), fleet.desired()) == 0 ? replacing(fleet) : surging(fleet);
   }
 
   private static List<String> nodes(Fleet fleet) {
@@ -61,7 +61,7 @@ record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
       }
     }
     int allowed = Math.clamp(
-        fleet.set().maxUnavailable(fleet.desired()) - (long) unavailable, 0, candidates.size());
+        DaemonSets.maxUnavailable(fleet.set(), fleet.desired()) - (long) unavailable, 0, candidates.size());
     useless.addAll(candidates.subList(0, allowed));
     return new RolloutPlan(List.of(), useless);
   }
@@ -84,7 +84,7 @@ record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
         deletions.addAll(replaced ? List.of(pair.older().get()) : List.of());
       }
     }
-    int allowed = Math.clamp(fleet.set().maxSurge(fleet.desired()) - (long) surging, 0, candidates.size());
+    int allowed = Math.clamp(DaemonSets.maxSurge(fleet.set(), fleet.desired()) - (long) surging, 0, candidates.size());
     now.addAll(candidates.subList(0, allowed));
     return new RolloutPlan(now, deletions);
   }

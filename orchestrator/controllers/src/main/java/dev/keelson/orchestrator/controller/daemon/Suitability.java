@@ -1,9 +1,14 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Decides whether a node can run the pod of a daemon set.
@@ -14,59 +19,57 @@ import dev.keelson.orchestrator.selector.LabelSelector;
 record Suitability(boolean shouldRun, boolean mayStay) {
   private static final Suitability NONE = new Suitability(false, false);
 
-  static Suitability of(DaemonSet set, JsonNode node) {
-    var spec = set.template().path("spec");
-    var wanted = spec.path("nodeName").asText("");
-    if ((!wanted.isEmpty() && !wanted.equals(Metadata.name(node))) || !isSelected(spec, node)) {
+  static Suitability of(DaemonSet set, Node node) {
+    var spec = set.spec().template().spec();
+    var wanted = spec.nodeName();
+    if ((!wanted.isEmpty() && !wanted.equals(node.name())) || !isSelected(spec, node)) {
       return NONE;
     }
     var tolerations = Tolerations.of(set);
-    boolean tolerated = tolerations.allow(node, "NoSchedule") && tolerations.allow(node, "NoExecute");
-    return tolerated ? new Suitability(true, true) : new Suitability(false, tolerations.allow(node, "NoExecute"));
+    boolean mayStay = tolerations.allow(node, TaintEffect.NO_EXECUTE);
+    return new Suitability(mayStay && tolerations.allow(node, TaintEffect.NO_SCHEDULE), mayStay);
   }
 
-  private static boolean isSelected(JsonNode spec, JsonNode node) {
-    var labels = node.path("metadata").path("labels");
-    if (!LabelSelector.ofLabels(spec.path("nodeSelector")).matches(labels)) {
+  private static boolean isSelected(PodSpec spec, Node node) {
+    var labels = node.metadata().labels();
+    if (!LabelSelector.ofLabels(spec.nodeSelector()).matches(labels)) {
       return false;
     }
-    var terms = spec.path("affinity").path("nodeAffinity")
-        .path("requiredDuringSchedulingIgnoredDuringExecution").path("nodeSelectorTerms");
-    return terms.isMissingNode() || terms.valueStream().anyMatch(term -> isMet(term, node));
+    var required = spec.affinity().nodeAffinity().requiredDuringSchedulingIgnoredDuringExecution();
+    return !required.hasNodeSelectorTerms()
+        || required.nodeSelectorTerms().stream().anyMatch(term -> isMet(term, node));
   }
 
   /** A term that says nothing holds for no node. */
-  private static boolean isMet(JsonNode term, JsonNode node) {
-    var fields = JsonNodeFactory.instance.objectNode().put("metadata.name", Metadata.name(node));
-    return !(term.path("matchExpressions").isEmpty() && term.path("matchFields").isEmpty())
-        && areMet(term.path("matchExpressions"), node.path("metadata").path("labels"))
-        && areMet(term.path("matchFields"), fields);
+  private static boolean isMet(NodeSelectorTerm term, Node node) {
+    var fields = Map.of("metadata.name", node.name());
+    return !(term.matchExpressions().isEmpty() && term.matchFields().isEmpty())
+        && areMet(term.matchExpressions(), node.metadata().labels())
+        && areMet(term.matchFields(), fields);
   }
 
-  private static boolean areMet(JsonNode expressions, JsonNode values) {
-    return expressions.valueStream().allMatch(expression -> holds(expression, values));
+  private static boolean areMet(List<NodeSelectorRequirement> expressions, Map<String, String> values) {
+    return expressions.stream().allMatch(expression -> holds(expression, values));
   }
 
-  private static boolean holds(JsonNode expression, JsonNode values) {
-    var value = values.path(expression.path("key").asText());
-    var listed = expression.path("values");
-    boolean among = !value.isMissingNode()
-        && listed.valueStream().anyMatch(each -> each.asText().equals(value.asText()));
-    return switch (expression.path("operator").asText()) {
-      case "In" -> among;
-      case "NotIn" -> !among;
-      case "Exists" -> !value.isMissingNode();
-      case "DoesNotExist" -> value.isMissingNode();
-      case "Gt" -> compare(value, listed.path(0)) > 0;
-      case "Lt" -> compare(value, listed.path(0)) < 0;
-      default -> false;
+  private static boolean holds(NodeSelectorRequirement expression, Map<String, String> values) {
+    var value = values.get(expression.key());
+    var listed = expression.values();
+    return switch (expression.operator()) {
+      case IN -> value != null && listed.contains(value);
+      case NOT_IN -> value == null || !listed.contains(value);
+      case EXISTS -> value != null;
+      case DOES_NOT_EXIST -> value == null;
+      case GT -> value != null && compare(value, listed) > 0;
+      case LT -> value != null && compare(value, listed) < 0;
+      case UNSET, UNRECOGNIZED -> false;
     };
   }
 
   /** Zero, which is neither more nor less, for what is no number. */
-  private static int compare(JsonNode value, JsonNode bound) {
+  private static int compare(String value, List<String> bounds) {
     try {
-      return Long.compare(Long.parseLong(value.asText()), Long.parseLong(bound.asText()));
+      return bounds.isEmpty() ? 0 : Long.compare(Long.parseLong(value), Long.parseLong(bounds.getFirst()));
     } catch (NumberFormatException nonsense) {
       return 0;
     }

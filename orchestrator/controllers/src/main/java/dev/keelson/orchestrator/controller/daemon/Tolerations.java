@@ -1,52 +1,53 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Taint;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import dev.keelson.orchestrator.types.core.v1.Toleration;
+import dev.keelson.orchestrator.types.core.v1.TolerationOperator;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The tolerations of a daemon set's pods: those of the template, and those for all problems of a node. */
-record Tolerations(ArrayNode all) {
+record Tolerations(List<Toleration> all) {
   private static final String PREFIX = "node.kubernetes.io/";
   private static final List<String> NOT_EVICTED_BY = List.of("not-ready", "unreachable");
   private static final List<String> SCHEDULED_DESPITE =
       List.of("disk-pressure", "memory-pressure", "pid-pressure", "unschedulable");
 
   static Tolerations of(DaemonSet set) {
-    var spec = set.template().path("spec");
-    var all = JsonNodeFactory.instance.arrayNode();
-    spec.path("tolerations").forEach(toleration -> all.add(toleration.deepCopy()));
-    NOT_EVICTED_BY.forEach(trouble -> add(all, trouble, "NoExecute"));
-    SCHEDULED_DESPITE.forEach(trouble -> add(all, trouble, "NoSchedule"));
-    if (spec.path("hostNetwork").asBoolean(false)) {
-      add(all, "network-unavailable", "NoSchedule");
+    var spec = set.spec().template().spec();
+    var all = new ArrayList<Toleration>();
+    spec.tolerations().forEach(toleration -> all.add(toleration.copy()));
+    NOT_EVICTED_BY.forEach(trouble -> add(all, trouble, TaintEffect.NO_EXECUTE));
+    SCHEDULED_DESPITE.forEach(trouble -> add(all, trouble, TaintEffect.NO_SCHEDULE));
+    if (spec.hostNetwork()) {
+      add(all, "network-unavailable", TaintEffect.NO_SCHEDULE);
     }
     return new Tolerations(all);
   }
 
-  private static void add(ArrayNode all, String trouble, String effect) {
-    ObjectNode toleration = JsonNodeFactory.instance.objectNode()
-        .put("key", PREFIX + trouble).put("operator", "Exists").put("effect", effect);
-    if (all.valueStream().noneMatch(known -> Trees.same(known, toleration))) {
+  private static void add(List<Toleration> all, String trouble, TaintEffect effect) {
+    var toleration = Toleration.empty()
+        .setKey(PREFIX + trouble).setOperator(TolerationOperator.EXISTS).setEffect(effect);
+    if (!all.contains(toleration)) {
       all.add(toleration);
     }
   }
 
   /** Whether all taints of the node that have this effect are put up with. */
-  boolean allow(JsonNode node, String effect) {
-    return node.path("spec").path("taints").valueStream()
-        .filter(taint -> taint.path("effect").asText().equals(effect))
-        .allMatch(taint -> all.valueStream().anyMatch(toleration -> tolerates(toleration, taint)));
+  boolean allow(Node node, TaintEffect effect) {
+    return node.spec().taints().stream()
+        .filter(taint -> taint.effect() == effect)
+        .allMatch(taint -> all.stream().anyMatch(toleration -> tolerates(toleration, taint)));
   }
 
-  private static boolean tolerates(JsonNode toleration, JsonNode taint) {
-    var key = toleration.path("key").asText("");
-    var effect = toleration.path("effect").asText("");
-    boolean meant = (key.isEmpty() || key.equals(taint.path("key").asText()))
-        && (effect.isEmpty() || effect.equals(taint.path("effect").asText()));
-    return meant && (toleration.path("operator").asText("").equals("Exists")
-        || toleration.path("value").asText("").equals(taint.path("value").asText("")));
+  private static boolean tolerates(Toleration toleration, Taint taint) {
+    var key = toleration.key();
+    var effect = toleration.effect();
+    boolean meant = (key.isEmpty() || key.equals(taint.key()))
+        && (effect == TaintEffect.UNSET || effect == taint.effect());
+    return meant && (toleration.operator() == TolerationOperator.EXISTS || toleration.value().equals(taint.value()));
   }
 }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -21,13 +21,9 @@ final class Annotations {
 
   private Annotations() {}
 
-  static String text(JsonNode object, String name) {
-    return object.path("metadata").path("annotations").path(name).asText("");
-  }
-
   /** The number of a ReplicaSet's template; 0 when there is none. */
-  static long revision(JsonNode set) {
-    var text = text(set, REVISION);
+  static long revision(ReplicaSet set) {
+    var text = set.annotation(REVISION);
     try {
       return text.isEmpty() ? 0 : Long.parseLong(text);
     } catch (NumberFormatException edited) {
@@ -36,46 +32,46 @@ final class Annotations {
   }
 
   /** How many pods the Deployment wanted when the ReplicaSet was last scaled. */
-  static OptionalInt desired(JsonNode set) {
+  static OptionalInt desired(ReplicaSet set) {
     return number(set, DESIRED);
   }
 
   /** How many pods the Deployment could have had when the ReplicaSet was last scaled. */
-  static OptionalInt most(JsonNode set) {
+  static OptionalInt most(ReplicaSet set) {
     return number(set, MOST);
   }
 
-  private static OptionalInt number(JsonNode set, String name) {
+  private static OptionalInt number(ReplicaSet set, String name) {
     try {
-      return OptionalInt.of(Integer.parseInt(text(set, name)));
+      return OptionalInt.of(Integer.parseInt(set.annotation(name)));
     } catch (NumberFormatException absent) {
       return OptionalInt.empty();
     }
   }
 
   /** Notes on a ReplicaSet for which size of the Deployment it was scaled. */
-  static void scaledFor(ObjectNode set, Bounds bounds) {
+  static void scaledFor(ReplicaSet set, Bounds bounds) {
     put(set, DESIRED, Integer.toString(bounds.replicas()));
     put(set, MOST, Integer.toString(bounds.most()));
   }
 
   /** Copies what users have written on the Deployment. */
-  static void copy(ObjectNode deployment, ObjectNode set) {
-    deployment.path("metadata").path("annotations").properties().stream()
+  static void copy(Deployment deployment, ReplicaSet set) {
+    deployment.metadata().annotations().entrySet().stream()
         .filter(annotation -> !OWN.contains(annotation.getKey()))
-        .forEach(annotation -> put(set, annotation.getKey(), annotation.getValue().asText()));
+        .forEach(annotation -> put(set, annotation.getKey(), annotation.getValue()));
   }
 
   /** Gives a ReplicaSet a higher revision. The old one is added to its history, because its template is used again. */
-  static void raise(ObjectNode set, long revision) {
+  static void raise(ReplicaSet set, long revision) {
     long before = revision(set);
     if (before >= revision) {
       return;
     }
-    var old = text(set, REVISION);
+    var old = set.annotation(REVISION);
     put(set, REVISION, Long.toString(revision));
     if (!old.isEmpty()) {
-      put(set, HISTORY, lengthened(text(set, HISTORY), old));
+      put(set, HISTORY, lengthened(set.annotation(HISTORY), old));
     }
   }
 
@@ -88,7 +84,7 @@ final class Annotations {
     return longer;
   }
 
-  static void put(ObjectNode object, String name, String value) {
-    Metadata.of(object).withObjectProperty("annotations").put(name, value);
+  static void put(ApiObject object, String name, String value) {
+    object.editMetadata().editAnnotations().put(name, value);
   }
 }

@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.controller.pods.IntOrPercent;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStrategyType;
+import dev.keelson.orchestrator.value.IntOrString;
 import java.math.RoundingMode;
 
 /**
@@ -13,15 +14,15 @@ import java.math.RoundingMode;
  */
 record Bounds(int replicas, int surge, int unavailable) {
   /** Of a Deployment; without a rolling update, no pods beyond or missing. */
-  static Bounds of(JsonNode deployment) {
-    var spec = deployment.path("spec");
-    int replicas = spec.path("replicas").asInt(1);
-    if (!spec.path("strategy").path("type").asText().equals("RollingUpdate")) {
+  static Bounds of(Deployment deployment) {
+    var spec = deployment.spec();
+    int replicas = spec.replicas().orElse(1);
+    if (spec.strategy().type() != DeploymentStrategyType.ROLLING_UPDATE) {
       return new Bounds(replicas, 0, 0);
     }
-    var rolling = spec.path("strategy").path("rollingUpdate");
-    int surge = IntOrPercent.of(rolling.path("maxSurge"), replicas, RoundingMode.UP);
-    int unavailable = IntOrPercent.of(rolling.path("maxUnavailable"), replicas, RoundingMode.DOWN);
+    var rolling = spec.strategy().rollingUpdate();
+    int surge = rolling.maxSurge().orElse(IntOrString.of(0)).scaled(replicas, RoundingMode.UP);
+    int unavailable = rolling.maxUnavailable().orElse(IntOrString.of(0)).scaled(replicas, RoundingMode.DOWN);
     if (surge == 0 && unavailable == 0) {
       // Validation forbids both to be 0, but percentages may round to it: something has to move.
       unavailable = 1;

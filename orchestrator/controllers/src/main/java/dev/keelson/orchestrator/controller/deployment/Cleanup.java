@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.Comparator;
 import java.util.List;
 
@@ -10,22 +9,22 @@ final class Cleanup {
   private Cleanup() {}
 
   static List<Step> steps(Rollout rollout) {
-    var limit = rollout.deployment().path("spec").path("revisionHistoryLimit");
-    if (!limit.isNumber() || limit.asInt() == Integer.MAX_VALUE) {
+    int limit = rollout.deployment().spec().revisionHistoryLimit().orElse(Integer.MAX_VALUE);
+    if (limit == Integer.MAX_VALUE) {
       return List.of();
     }
-    var kept = rollout.old().stream().filter(set -> !Metadata.isDeleting(set)).toList();
+    var kept = rollout.old().stream().filter(set -> !set.isDeleting()).toList();
     return kept.stream()
-        .sorted(Comparator.<ObjectNode>comparingLong(Annotations::revision).thenComparing(Sets.BY_AGE))
-        .limit(Math.max(0, kept.size() - limit.asInt()))
+        .sorted(Comparator.comparingLong(Annotations::revision).thenComparing(Sets.BY_AGE))
+        .limit(Math.max(0, kept.size() - limit))
         .filter(Cleanup::isEmpty)
         .<Step>map(Step.Delete::new)
         .toList();
   }
 
   /** Whether it has no pods, and its status is no older than that. */
-  private static boolean isEmpty(ObjectNode set) {
-    return Sets.replicas(set) == 0 && Sets.counted(set, "replicas") == 0
-        && set.path("status").path("observedGeneration").asLong(0) >= Metadata.generation(set);
+  private static boolean isEmpty(ReplicaSet set) {
+    return Sets.replicas(set) == 0 && set.status().replicas() == 0
+        && set.status().observedGeneration() >= set.metadata().generation();
   }
 }

@@ -1,21 +1,19 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.pods.Condition;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStatus;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +24,12 @@ final class DeploymentActions {
   private final ControllerContext context;
   private final Expectations expectations;
   private final Rollout seen;
-  private final ObjectNode deployment;
+  private final Deployment deployment;
   private final Instant since;
   private final Instant now;
 
   /** As written so far; replaced by what the server answers. */
-  private final List<ObjectNode> sets;
+  private final List<ReplicaSet> sets;
 
   DeploymentActions(ControllerContext context, Expectations expectations, Rollout seen, Instant since) {
     this.context = context;
@@ -44,7 +42,7 @@ final class DeploymentActions {
   }
 
   Outcome run() {
-    var begun = DeploymentStatus.begin(deployment, now);
+    var begun = RolloutStatus.begin(deployment, now);
     for (var step : RolloutPlan.of(seen)) {
       switch (step) {
         case Step.Create(var set) -> {
@@ -60,16 +58,15 @@ final class DeploymentActions {
   }
 
   /** Answers false when the name is taken: the next pass tries another. */
-  private boolean create(ObjectNode set, ObjectNode begun) {
+  private boolean create(ReplicaSet set, DeploymentStatus begun) {
     try {
-      var created = context.client().create(ResourceTypes.REPLICA_SETS, Metadata.namespace(deployment), set);
+      var created = context.client().create(ReplicaSet.TYPE, deployment.namespace(), set);
       expectations.created(ObjectKey.of(deployment), created);
       sets.add(created);
       if (Sets.replicas(created) > 0) {
         recordScaled(created, 0, Sets.replicas(created));
       }
-      putProgress(begun, "True", "NewReplicaSetCreated",
-          "Created new replica set \"" + Metadata.name(created) + "\"");
+      putProgress(begun, "True", "NewReplicaSetCreated", "Created new replica set \"" + created.name() + "\"");
       return true;
     } catch (Refusal refusal) {
       if (refusal.reason() == Reason.ALREADY_EXISTS) {
@@ -83,66 +80,65 @@ final class DeploymentActions {
   }
 
   /** The cache may not show yet what an earlier pass has created; else the name means something else. */
-  private boolean isOurs(ObjectNode set, ObjectNode begun) {
-    var found = context.client().get(ResourceTypes.REPLICA_SETS, ObjectKey.of(set));
-    if (OwnerReferences.controllerUid(found).equals(Metadata.uid(deployment))
-        && NewReplicaSet.isOf(deployment, found)) {
+  private boolean isOurs(ReplicaSet set, DeploymentStatus begun) {
+    var found = context.client().get(ReplicaSet.TYPE, ObjectKey.of(set));
+    if (OwnerReferences.controllerUid(found).equals(deployment.uid()) && NewReplicaSet.isOf(deployment, found)) {
       expectations.created(ObjectKey.of(deployment), found);
       sets.add(found);
       return true;
     }
-    begun.put("collisionCount", begun.path("collisionCount").asInt(0) + 1);
+    begun.setCollisionCount(begun.collisionCount().orElse(0) + 1);
     writeStatus(begun, "");
     return false;
   }
 
-  private void recordNotCreated(ObjectNode set, Refusal refusal, ObjectNode begun) {
-    var message = "Failed to create new replica set \"" + Metadata.name(set) + "\": " + refusal.text();
+  private void recordNotCreated(ReplicaSet set, Refusal refusal, DeploymentStatus begun) {
+    var message = "Failed to create new replica set \"" + set.name() + "\": " + refusal.text();
     context.events().record(deployment, EventType.WARNING, "ReplicaSetCreateError", message);
     putProgress(begun, "False", "ReplicaSetCreateError", message);
     writeStatus(begun, "");
   }
 
-  private void putProgress(ObjectNode status, String value, String reason, String message) {
+  private void putProgress(DeploymentStatus status, String value, String reason, String message) {
     if (Progress.isMeasured(deployment)) {
       DeploymentConditions.put(
           status, new Condition(DeploymentConditions.PROGRESSING, value, reason, message), now);
     }
   }
 
-  private void write(ObjectNode before, ObjectNode after) {
-    var written = context.client().update(ResourceTypes.REPLICA_SETS, after);
+  private void write(ReplicaSet before, ReplicaSet after) {
+    var written = context.client().update(ReplicaSet.TYPE, after);
     expectations.changed(ObjectKey.of(deployment), written);
-    sets.replaceAll(set -> Metadata.uid(set).equals(Metadata.uid(written)) ? written : set);
+    sets.replaceAll(set -> set.uid().equals(written.uid()) ? written : set);
     if (Sets.replicas(before) != Sets.replicas(after)) {
       recordScaled(after, Sets.replicas(before), Sets.replicas(after));
     }
   }
 
-  private void recordScaled(ObjectNode set, int from, int to) {
+  private void recordScaled(ReplicaSet set, int from, int to) {
     context.events().record(deployment, EventType.NORMAL, "ScalingReplicaSet", "Scaled %s replica set %s from %d to %d"
-        .formatted(from < to ? "up" : "down", Metadata.name(set), from, to));
+        .formatted(from < to ? "up" : "down", set.name(), from, to));
   }
 
-  private void delete(ObjectNode set) {
-    if (context.client().deleteIfThere(ResourceTypes.REPLICA_SETS, ObjectKey.of(set),
-        Deletion.background().ifUid(Metadata.uid(set)).ifVersion(Metadata.resourceVersion(set)))) {
+  private void delete(ReplicaSet set) {
+    if (context.client().deleteIfThere(ReplicaSet.TYPE, ObjectKey.of(set),
+        Deletion.background().ifUid(set.uid()).ifVersion(set.metadata().resourceVersion()))) {
       expectations.deleted(ObjectKey.of(deployment), set);
-      sets.removeIf(each -> Metadata.uid(each).equals(Metadata.uid(set)));
+      sets.removeIf(each -> each.uid().equals(set.uid()));
     }
   }
 
-  private Outcome report(Rollout rollout, ObjectNode begun) {
+  private Outcome report(Rollout rollout, DeploymentStatus begun) {
     rollout.newest()
-        .filter(_ -> Conditions.in(begun, DeploymentConditions.PROGRESSING).isEmpty())
+        .filter(_ -> begun.condition(DeploymentConditions.PROGRESSING).isEmpty())
         .ifPresent(set -> putProgress(
-            begun, "True", "FoundNewReplicaSet", "Found new replica set \"" + Metadata.name(set) + "\""));
-    var status = DeploymentStatus.counted(rollout, begun, now);
-    if (!Metadata.isDeleting(deployment) && !RolloutPlan.onlyScales(seen)) {
+            begun, "True", "FoundNewReplicaSet", "Found new replica set \"" + set.name() + "\""));
+    var status = RolloutStatus.counted(rollout, begun, now);
+    if (!deployment.isDeleting() && !RolloutPlan.onlyScales(seen)) {
       Progress.updateCondition(rollout, begun, status, since, now);
-      DeploymentStatus.putFailure(rollout, status);
+      RolloutStatus.putFailure(rollout, status);
     }
-    writeStatus(status, rollout.newest().map(set -> Annotations.text(set, Annotations.REVISION)).orElse(""));
+    writeStatus(status, rollout.newest().map(set -> set.annotation(Annotations.REVISION)).orElse(""));
     return Optional.of(status)
         .filter(_ -> !rollout.isPaused())
         .flatMap(each -> Progress.untilDeadline(deployment, each, since, now))
@@ -151,14 +147,13 @@ final class DeploymentActions {
   }
 
   /** Writes what has changed, and which revision the Deployment has now. */
-  private void writeStatus(ObjectNode status, String revision) {
-    var updated = deployment.deepCopy();
-    updated.set("status", status);
+  private void writeStatus(DeploymentStatus status, String revision) {
+    var updated = deployment.copy().setStatus(status);
     if (!revision.isEmpty()) {
       Annotations.put(updated, Annotations.REVISION, revision);
     }
-    if (!Trees.same(updated, deployment)) {
-      context.client().updateStatus(ResourceTypes.DEPLOYMENTS, updated);
+    if (!updated.sameAs(deployment)) {
+      context.client().updateStatus(Deployment.TYPE, updated);
     }
   }
 }

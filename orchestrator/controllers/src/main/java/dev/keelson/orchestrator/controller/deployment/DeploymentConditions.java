@@ -1,9 +1,10 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentCondition;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStatus;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetCondition;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 
@@ -18,46 +19,42 @@ final class DeploymentConditions {
 
   private DeploymentConditions() {}
 
-  static String reason(JsonNode status, String type) {
-    return Conditions.in(status, type).map(condition -> condition.path("reason").asText("")).orElse("");
+  static String reason(DeploymentStatus status, String type) {
+    return status.condition(type).map(DeploymentCondition::reason).orElse("");
   }
 
   /** Writes the condition, unless the status and reason are as they were. */
-  static void put(ObjectNode status, Condition condition, Instant now) {
-    if (statusOf(status, condition.type()).equals(condition.status())
-        && reason(status, condition.type()).equals(condition.reason())) {
-      return;
+  static void put(DeploymentStatus status, Condition condition, Instant now) {
+    if (!isReported(status, condition)) {
+      renew(status, condition, now);
     }
-    renew(status, condition, now);
   }
 
   /** Writes the condition with a new time of update, whatever it was. */
-  static void renew(ObjectNode status, Condition condition, Instant now) {
-    var time = Times.seconds(now);
-    var since = Conditions.in(status, condition.type())
-        .filter(old -> old.path("status").asText().equals(condition.status()))
-        .map(old -> old.path("lastTransitionTime").asText(time))
-        .orElse(time);
-    append(status, condition, time, since);
+  static void renew(DeploymentStatus status, Condition condition, Instant now) {
+    var since = status.condition(condition.type())
+        .filter(old -> old.status().equals(condition.status()))
+        .flatMap(DeploymentCondition::lastTransitionTime)
+        .orElse(now);
+    append(status, condition, now, since);
   }
 
   /** A condition of a ReplicaSet, with its times. */
-  static void putForeign(ObjectNode status, JsonNode condition) {
-    var type = condition.path("type").asText();
-    var copy = new Condition(type, condition.path("status").asText(), condition.path("reason").asText(""),
-        condition.path("message").asText(""));
-    if (!statusOf(status, type).equals(copy.status()) || !reason(status, type).equals(copy.reason())) {
-      var since = condition.path("lastTransitionTime").asText();
+  static void putForeign(DeploymentStatus status, ReplicaSetCondition condition) {
+    var copy = new Condition(condition.type(), condition.status(), condition.reason(), condition.message());
+    if (!isReported(status, copy)) {
+      var since = condition.lastTransitionTime().orElse(Times.ZERO);
       append(status, copy, since, since);
     }
   }
 
-  private static void append(ObjectNode status, Condition condition, String updated, String since) {
+  private static void append(DeploymentStatus status, Condition condition, Instant updated, Instant since) {
     Conditions.remove(status, condition.type());
-    Conditions.put(status, condition, since).put("lastUpdateTime", updated);
+    Conditions.put(status, condition, since).setLastUpdateTime(updated);
   }
 
-  private static String statusOf(JsonNode status, String type) {
-    return Conditions.in(status, type).map(condition -> condition.path("status").asText("")).orElse("");
+  private static boolean isReported(DeploymentStatus status, Condition condition) {
+    var old = status.condition(condition.type()).orElse(DeploymentCondition.ABSENT);
+    return old.status().equals(condition.status()) && old.reason().equals(condition.reason());
   }
 }

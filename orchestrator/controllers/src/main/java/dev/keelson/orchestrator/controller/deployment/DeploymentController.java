@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -13,10 +11,13 @@ import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,22 +26,22 @@ import java.util.stream.Stream;
 /** The controller of Deployments. */
 public final class DeploymentController implements Controller {
   private final ControllerContext context;
-  private final Indexer deployments;
-  private final Indexer sets;
-  private final Indexer pods;
-  private final Orphans orphans;
+  private final Lister<Deployment> deployments;
+  private final Lister<ReplicaSet> sets;
+  private final Lister<Pod> pods;
+  private final Orphans<ReplicaSet> orphans;
   private final Expectations expectations;
-  private final Adoption adoption;
+  private final Adoption<ReplicaSet> adoption;
   private final Instant since;
 
   public DeploymentController(ControllerContext context) {
     this.context = context;
-    deployments = context.informers().of(ResourceTypes.DEPLOYMENTS);
-    sets = context.informers().of(ResourceTypes.REPLICA_SETS);
-    pods = context.informers().of(ResourceTypes.PODS);
-    orphans = new Orphans(sets);
+    deployments = context.informers().of(Deployment.TYPE);
+    sets = context.informers().of(ReplicaSet.TYPE);
+    pods = context.informers().of(Pod.TYPE);
+    orphans = new Orphans<>(sets);
     expectations = new Expectations(sets, context.clock());
-    adoption = new Adoption(context.client(), ResourceTypes.DEPLOYMENTS, ResourceTypes.REPLICA_SETS);
+    adoption = new Adoption<>(context.client(), Deployment.TYPE, ReplicaSet.TYPE);
     since = context.clock().instant();
   }
 
@@ -51,41 +52,41 @@ public final class DeploymentController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.DEPLOYMENTS);
-    sources.on(ResourceTypes.REPLICA_SETS, this::ownersOf);
-    sources.on(ResourceTypes.PODS, this::recreatedBy);
+    sources.onEach(Deployment.TYPE);
+    sources.on(ReplicaSet.TYPE, this::ownersOf);
+    sources.on(Pod.TYPE, this::recreatedBy);
   }
 
-  private Stream<ObjectKey> ownersOf(ObjectNode set) {
+  private Stream<ObjectKey> ownersOf(ReplicaSet set) {
     orphans.noted(set);
-    var namespace = Metadata.namespace(set);
+    var namespace = set.namespace();
     if (OwnerReferences.controller(set).isEmpty()) {
-      var labels = set.path("metadata").path("labels");
+      var labels = set.metadata().labels();
       return deployments.inNamespace(namespace).stream()
           .filter(deployment -> selector(deployment).matches(labels))
           .map(ObjectKey::of);
     }
-    var owner = owner(set, "Deployment");
+    var owner = owner(set, Deployment.TYPE);
     owner.forEach(key -> expectations.seen(key, set));
     return owner.stream();
   }
 
   /** The Deployments that wait for old pods to be deleted. */
-  private Stream<ObjectKey> recreatedBy(ObjectNode pod) {
-    return owner(pod, "ReplicaSet").stream()
+  private Stream<ObjectKey> recreatedBy(Pod pod) {
+    return owner(pod, ReplicaSet.TYPE).stream()
         .flatMap(key -> sets.get(key).stream())
-        .flatMap(set -> owner(set, "Deployment").stream())
+        .flatMap(set -> owner(set, Deployment.TYPE).stream())
         .filter(key -> deployments.get(key).filter(each -> Rollout.of(each, List.of()).recreates()).isPresent());
   }
 
-  private static List<ObjectKey> owner(ObjectNode object, String kind) {
-    return OwnerReferences.controllerName(object, "apps", kind).stream()
-        .map(name -> new ObjectKey(Metadata.namespace(object), name))
+  private static List<ObjectKey> owner(ApiObject object, ObjectType<?> type) {
+    return OwnerReferences.controllerName(object, type).stream()
+        .map(name -> new ObjectKey(object.namespace(), name))
         .toList();
   }
 
-  private static LabelSelector selector(ObjectNode deployment) {
-    return LabelSelector.of(deployment.path("spec").path("selector"));
+  private static LabelSelector selector(Deployment deployment) {
+    return LabelSelector.of(deployment.spec().selector());
   }
 
   @Override
@@ -106,22 +107,22 @@ public final class DeploymentController implements Controller {
     return new DeploymentActions(context, expectations, observe(deployment), since).run();
   }
 
-  private Rollout observe(ObjectNode deployment) {
-    var candidates = new ArrayList<>(sets.controlledBy(Metadata.uid(deployment)));
-    candidates.addAll(orphans.in(Metadata.namespace(deployment)));
+  private Rollout observe(Deployment deployment) {
+    var candidates = new ArrayList<>(sets.controlledBy(deployment.uid()));
+    candidates.addAll(orphans.in(deployment.namespace()));
     var rollout = Rollout.of(deployment, adoption.claim(deployment, selector(deployment), candidates));
     return rollout.withOldPodsRunning(rollout.recreates() && rollout.old().stream()
-        .flatMap(set -> pods.controlledBy(Metadata.uid(set)).stream())
-        .anyMatch(pod -> !PodPhase.isEnded(pod)));
+        .flatMap(set -> pods.controlledBy(set.uid()).stream())
+        .anyMatch(pod -> !PodPhases.isEnded(pod)));
   }
 
-  private Outcome refuse(ObjectNode deployment) {
+  private Outcome refuse(Deployment deployment) {
     context.events().record(deployment, EventType.WARNING, "SelectingAll",
         "This deployment is selecting all pods. A non-empty selector is required.");
-    var updated = deployment.deepCopy();
-    updated.withObjectProperty("status").put("observedGeneration", Metadata.generation(deployment));
-    if (!Trees.same(updated, deployment)) {
-      context.client().updateStatus(ResourceTypes.DEPLOYMENTS, updated);
+    var updated = deployment.copy();
+    updated.editStatus().setObservedGeneration(deployment.metadata().generation());
+    if (!updated.sameAs(deployment)) {
+      context.client().updateStatus(Deployment.TYPE, updated);
     }
     return Outcome.SETTLED;
   }

@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.HashName;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Trees;
-import java.util.OptionalInt;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetSpec;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import java.util.List;
 
 /** Creates the ReplicaSet for a Deployment's current template. */
 final class NewReplicaSet {
@@ -16,72 +16,49 @@ final class NewReplicaSet {
   private NewReplicaSet() {}
 
   /** Whether the ReplicaSet has the Deployment's template. */
-  static boolean isOf(JsonNode deployment, JsonNode set) {
-    return Trees.same(bare(template(deployment)), bare(template(set)));
-  }
-
-  private static JsonNode template(JsonNode object) {
-    return object.path("spec").path("template");
+  static boolean isOf(Deployment deployment, ReplicaSet set) {
+    return bare(deployment.spec().template()).sameAs(bare(set.spec().template()));
   }
 
   /** The template without what says nothing about pods; empty maps are as good as none. */
-  private static ObjectNode bare(JsonNode template) {
-    var metadata = template.path("metadata").deepCopy();
-    var bare = JsonNodeFactory.instance.objectNode();
-    bare.set("spec", template.path("spec"));
-    if (metadata instanceof ObjectNode fields) {
-      fields.remove("creationTimestamp");
-      if (fields.path("labels") instanceof ObjectNode labels) {
-        labels.remove(HASH);
-      }
-      fields.properties().removeIf(field -> field.getValue().isContainerNode() && field.getValue().isEmpty());
-      bare.set("metadata", fields);
-    }
-    return bare;
+  private static PodTemplateSpec bare(PodTemplateSpec template) {
+    var metadata = template.metadata().copy().removeCreationTimestamp();
+    metadata.labels().remove(HASH);
+    return PodTemplateSpec.empty().setSpec(template.spec()).setMetadata(metadata.omitEmpty());
   }
 
   /** To be created; the same template has the same name, unless that was taken so many times by another. */
-  static ObjectNode create(Rollout rollout) {
+  static ReplicaSet create(Rollout rollout) {
     var deployment = rollout.deployment();
-    var hash = HashName.ofTemplate(bare(template(deployment)), collisions(deployment));
-    var set = JsonNodeFactory.instance.objectNode().put("apiVersion", "apps/v1").put("kind", "ReplicaSet");
-    var metadata = set.putObject("metadata")
-        .put("name", Metadata.name(deployment) + "-" + hash)
-        .put("namespace", Metadata.namespace(deployment));
-    metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(deployment));
-    set.set("spec", spec(deployment, hash));
-    metadata.set("labels", template(set).path("metadata").path("labels").deepCopy());
+    var hash = HashName.ofTemplate(bare(deployment.spec().template()), deployment.status().collisionCount());
+    var selector = deployment.spec().selector().copy();
+    selector.editMatchLabels().put(HASH, hash);
+    var template = deployment.spec().template().copy();
+    template.editMetadata().editLabels().put(HASH, hash);
+    var set = ReplicaSet.create()
+        .setMetadata(ObjectMeta.empty()
+            .setName(deployment.name() + "-" + hash)
+            .setNamespace(deployment.namespace())
+            .setOwnerReferences(List.of(OwnerReferences.controlledBy(deployment)))
+            .setLabels(template.metadata().labels()))
+        .setSpec(ReplicaSetSpec.empty().setSelector(selector).setTemplate(template));
     amend(rollout, set);
     Annotations.scaledFor(set, rollout.bounds());
     return set;
   }
 
-  private static ObjectNode spec(ObjectNode deployment, String hash) {
-    var spec = JsonNodeFactory.instance.objectNode();
-    spec.set("selector", deployment.path("spec").path("selector").deepCopy());
-    spec.withObjectProperty("selector").withObjectProperty("matchLabels").put(HASH, hash);
-    spec.set("template", template(deployment).deepCopy());
-    spec.withObjectProperty("template").withObjectProperty("metadata").withObjectProperty("labels").put(HASH, hash);
-    return spec;
-  }
-
   /** Brings what it takes over from the Deployment up to date: annotations, its number, when its pods are available. */
-  static void amend(Rollout rollout, ObjectNode set) {
+  static void amend(Rollout rollout, ReplicaSet set) {
     Annotations.copy(rollout.deployment(), set);
     Annotations.raise(set, revision(rollout));
-    var seconds = rollout.deployment().path("spec").path("minReadySeconds").asInt(0);
-    if (seconds != set.path("spec").path("minReadySeconds").asInt(0)) {
-      set.withObjectProperty("spec").put("minReadySeconds", seconds);
+    var seconds = rollout.deployment().spec().minReadySeconds();
+    if (seconds != set.spec().minReadySeconds()) {
+      set.editSpec().setMinReadySeconds(seconds);
     }
   }
 
   /** One more than any old one has. */
   private static long revision(Rollout rollout) {
     return rollout.old().stream().mapToLong(Annotations::revision).max().orElse(0) + 1;
-  }
-
-  private static OptionalInt collisions(JsonNode deployment) {
-    var count = deployment.path("status").path("collisionCount");
-    return count.isNumber() ? OptionalInt.of(count.asInt()) : OptionalInt.empty();
   }
 }

@@ -1,11 +1,10 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentCondition;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,17 +17,16 @@ final class Progress {
   private Progress() {}
 
   /** Whether the Deployment has a deadline; without one, it has no condition Progressing. */
-  static boolean isMeasured(JsonNode deployment) {
-    var seconds = deployment.path("spec").path("progressDeadlineSeconds");
-    return seconds.isNumber() && seconds.asInt() != Integer.MAX_VALUE;
+  static boolean isMeasured(Deployment deployment) {
+    return deployment.spec().progressDeadlineSeconds().orElse(Integer.MAX_VALUE) != Integer.MAX_VALUE;
   }
 
   /** Whether all desired pods exist and are available, and there are no others. */
-  static boolean isComplete(JsonNode deployment, JsonNode status) {
-    int wanted = deployment.path("spec").path("replicas").asInt(1);
-    return count(status, "updatedReplicas") == wanted && count(status, "replicas") == wanted
-        && count(status, "availableReplicas") == wanted
-        && status.path("observedGeneration").asLong(0) >= Metadata.generation(deployment);
+  static boolean isComplete(Deployment deployment, DeploymentStatus status) {
+    int wanted = deployment.spec().replicas().orElse(1);
+    return status.updatedReplicas() == wanted && status.replicas() == wanted
+        && status.availableReplicas() == wanted
+        && status.observedGeneration() >= deployment.metadata().generation();
   }
 
   /**
@@ -37,13 +35,14 @@ final class Progress {
    * @param begun the status before it was counted
    * @param since when this program began to look: while no controller ran, nothing could progress
    */
-  static void updateCondition(Rollout rollout, ObjectNode begun, ObjectNode status, Instant since, Instant now) {
+  static void updateCondition(
+      Rollout rollout, DeploymentStatus begun, DeploymentStatus status, Instant since, Instant now) {
     var deployment = rollout.deployment();
     if (!isMeasured(deployment)) {
       Conditions.remove(status, DeploymentConditions.PROGRESSING);
       return;
     }
-    boolean done = count(status, "replicas") == count(status, "updatedReplicas")
+    boolean done = status.replicas() == status.updatedReplicas()
         && DeploymentConditions.reason(begun, DeploymentConditions.PROGRESSING).equals(DONE);
     if (done) {
       return;
@@ -59,23 +58,23 @@ final class Progress {
 
   private static Condition progressing(Rollout rollout, String status, String reason, String what) {
     var who = rollout.newest()
-        .map(set -> "ReplicaSet \"" + Metadata.name(set) + "\" ")
-        .orElseGet(() -> "Deployment \"" + Metadata.name(rollout.deployment()) + "\" ");
+        .map(set -> "ReplicaSet \"" + set.name() + "\" ")
+        .orElseGet(() -> "Deployment \"" + rollout.deployment().name() + "\" ");
     return new Condition(DeploymentConditions.PROGRESSING, status, reason, who + what);
   }
 
-  private static boolean hasMoved(JsonNode before, JsonNode after) {
-    return count(after, "updatedReplicas") > count(before, "updatedReplicas")
+  private static boolean hasMoved(DeploymentStatus before, DeploymentStatus after) {
+    return after.updatedReplicas() > before.updatedReplicas()
         || oldReplicas(after) < oldReplicas(before)
-        || count(after, "readyReplicas") > count(before, "readyReplicas")
-        || count(after, "availableReplicas") > count(before, "availableReplicas");
+        || after.readyReplicas() > before.readyReplicas()
+        || after.availableReplicas() > before.availableReplicas();
   }
 
-  private static int oldReplicas(JsonNode status) {
-    return count(status, "replicas") - count(status, "updatedReplicas");
+  private static int oldReplicas(DeploymentStatus status) {
+    return status.replicas() - status.updatedReplicas();
   }
 
-  private static boolean hasTimedOut(JsonNode deployment, JsonNode status, Instant since, Instant now) {
+  private static boolean hasTimedOut(Deployment deployment, DeploymentStatus status, Instant since, Instant now) {
     return switch (DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING)) {
       case "", DONE -> false;
       case TIMED_OUT -> true;
@@ -84,7 +83,7 @@ final class Progress {
   }
 
   /** How long until the deadline has to be checked; empty if there is none in the future. */
-  static Optional<Duration> untilDeadline(JsonNode deployment, JsonNode status, Instant since, Instant now) {
+  static Optional<Duration> untilDeadline(Deployment deployment, DeploymentStatus status, Instant since, Instant now) {
     var reason = DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
     if (!isMeasured(deployment) || isComplete(deployment, status) || reason.equals(TIMED_OUT) || reason.equals(DONE)) {
       return Optional.empty();
@@ -95,14 +94,10 @@ final class Progress {
         .map(left -> left.isPositive() ? left : Duration.ofSeconds(1));
   }
 
-  private static Optional<Instant> deadline(JsonNode deployment, JsonNode status, Instant since) {
-    return Conditions.in(status, DeploymentConditions.PROGRESSING)
-        .flatMap(condition -> Pods.time(condition.path("lastUpdateTime")))
+  private static Optional<Instant> deadline(Deployment deployment, DeploymentStatus status, Instant since) {
+    return status.condition(DeploymentConditions.PROGRESSING)
+        .flatMap(DeploymentCondition::lastUpdateTime)
         .map(time -> time.isAfter(since) ? time : since)
-        .map(time -> time.plusSeconds(deployment.path("spec").path("progressDeadlineSeconds").asLong()));
-  }
-
-  private static int count(JsonNode status, String field) {
-    return status.path(field).asInt(0);
+        .map(time -> time.plusSeconds(deployment.spec().progressDeadlineSeconds().orElse(0)));
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -21,19 +21,19 @@ final class RollingUpdate {
       return bounds.replicas();
     }
     int taken = rollout.old().stream()
-        .mapToInt(set -> Math.max(Sets.replicas(set), Sets.counted(set, "replicas")))
+        .mapToInt(set -> Math.max(Sets.replicas(set), set.status().replicas()))
         .sum();
     int allowed = bounds.most() - taken - size;
     return size + Math.max(0, Math.min(allowed, bounds.replicas() - size));
   }
 
   /** How large old ReplicaSets are to be; only those that change. */
-  static Map<ObjectNode, Integer> oldSizes(Rollout rollout) {
+  static Map<ReplicaSet, Integer> oldSizes(Rollout rollout) {
     var old = Sets.active(rollout.old());
     int least = rollout.bounds().leastAvailable();
     int newestMissing = rollout.newest().map(set -> Sets.replicas(set) - Sets.available(set)).orElse(0);
     int mayGo = Sets.replicas(rollout.all()) - least - newestMissing;
-    var sizes = new LinkedHashMap<ObjectNode, Integer>();
+    var sizes = new LinkedHashMap<ReplicaSet, Integer>();
     if (old.isEmpty() || mayGo <= 0) {
       return sizes;
     }
@@ -53,11 +53,11 @@ final class RollingUpdate {
     return sizes;
   }
 
-  private static int gone(Map<ObjectNode, Integer> sizes) {
+  private static int gone(Map<ReplicaSet, Integer> sizes) {
     return sizes.entrySet().stream().mapToInt(entry -> Sets.replicas(entry.getKey()) - entry.getValue()).sum();
   }
 
-  private static void shrink(Map<ObjectNode, Integer> sizes, ObjectNode set, int count) {
+  private static void shrink(Map<ReplicaSet, Integer> sizes, ReplicaSet set, int count) {
     if (count > 0) {
       sizes.merge(set, Sets.replicas(set) - count, (size, _) -> size - count);
     }

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStrategyType;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,13 +14,13 @@ import java.util.Optional;
  * @param old the others, the oldest first
  * @param oldPodsRun whether pods of old ReplicaSets are there that did not end yet
  */
-record Rollout(ObjectNode deployment, Optional<ObjectNode> newest, List<ObjectNode> old, boolean oldPodsRun) {
+record Rollout(Deployment deployment, Optional<ReplicaSet> newest, List<ReplicaSet> old, boolean oldPodsRun) {
   Rollout {
     old = List.copyOf(old);
   }
 
   /** If several have the template, the oldest counts as the newest revision. */
-  static Rollout of(ObjectNode deployment, List<ObjectNode> sets) {
+  static Rollout of(Deployment deployment, List<ReplicaSet> sets) {
     var sorted = new ArrayList<>(sets);
     sorted.sort(Sets.BY_AGE);
     var newest = sorted.stream().filter(set -> NewReplicaSet.isOf(deployment, set)).findFirst();
@@ -35,17 +37,17 @@ record Rollout(ObjectNode deployment, Optional<ObjectNode> newest, List<ObjectNo
   }
 
   /** The old ones, and the newest last. */
-  List<ObjectNode> all() {
+  List<ReplicaSet> all() {
     var all = new ArrayList<>(old);
     newest.ifPresent(all::add);
     return all;
   }
 
   boolean isPaused() {
-    return deployment.path("spec").path("paused").asBoolean(false);
+    return deployment.spec().paused();
   }
 
   boolean recreates() {
-    return deployment.path("spec").path("strategy").path("type").asText().equals("Recreate");
+    return deployment.spec().strategy().type() == DeploymentStrategyType.RECREATE;
   }
 }

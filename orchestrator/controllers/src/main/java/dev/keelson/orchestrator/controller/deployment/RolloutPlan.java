@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ final class RolloutPlan {
   private final Bounds bounds;
 
   /** Sizes by ReplicaSet, in the order in which they are written. */
-  private final Map<ObjectNode, Integer> sizes = new LinkedHashMap<>();
+  private final Map<ReplicaSet, Integer> sizes = new LinkedHashMap<>();
 
   private RolloutPlan(Rollout rollout) {
     this.rollout = rollout;
@@ -22,7 +21,7 @@ final class RolloutPlan {
   }
 
   static List<Step> of(Rollout rollout) {
-    return Metadata.isDeleting(rollout.deployment()) ? List.of() : new RolloutPlan(rollout).steps();
+    return rollout.deployment().isDeleting() ? List.of() : new RolloutPlan(rollout).steps();
   }
 
   /** Whether nothing but sizes is looked at: the Deployment is paused, or was scaled in mid-rollout. */
@@ -45,10 +44,10 @@ final class RolloutPlan {
     return rollout.recreates() ? recreate() : roll();
   }
 
-  private List<Step> amended(ObjectNode newest) {
-    var after = newest.deepCopy();
+  private List<Step> amended(ReplicaSet newest) {
+    var after = newest.copy();
     NewReplicaSet.amend(rollout, after);
-    return Trees.same(newest, after) ? List.of() : List.of(new Step.Write(newest, after));
+    return newest.sameAs(after) ? List.of() : List.of(new Step.Write(newest, after));
   }
 
   private List<Step> roll() {
@@ -71,7 +70,7 @@ final class RolloutPlan {
     if (!sizes.isEmpty()) {
       return writes();
     }
-    if (rollout.oldPodsRun() || Sets.counted(rollout.old(), "replicas") > 0) {
+    if (rollout.oldPodsRun() || Sets.sum(rollout.old(), ReplicaSetStatus::replicas) > 0) {
       return List.of();
     }
     if (rollout.newest().isEmpty()) {
@@ -86,22 +85,22 @@ final class RolloutPlan {
 
   private Step creation(int size) {
     var set = NewReplicaSet.create(rollout);
-    set.withObjectProperty("spec").put("replicas", size);
+    set.editSpec().setReplicas(size);
     return new Step.Create(set);
   }
 
   private List<Step> cleanup() {
-    var status = rollout.deployment().path("status");
+    var status = rollout.deployment().status();
     return Progress.isComplete(rollout.deployment(), status) ? Cleanup.steps(rollout) : List.of();
   }
 
   private List<Step> writes() {
     var steps = new ArrayList<Step>();
     sizes.forEach((set, size) -> {
-      var after = set.deepCopy();
-      after.withObjectProperty("spec").put("replicas", size);
+      var after = set.copy();
+      after.editSpec().setReplicas(size);
       Annotations.scaledFor(after, bounds);
-      if (!Trees.same(set, after)) {
+      if (!set.sameAs(after)) {
         steps.add(new Step.Write(set, after));
       }
     });

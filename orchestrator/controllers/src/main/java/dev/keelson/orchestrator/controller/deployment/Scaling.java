@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,13 +21,13 @@ final class Scaling {
   }
 
   /** How large ReplicaSets are to be; those of the same size are named where they need new annotations. */
-  Map<ObjectNode, Integer> sizes() {
+  Map<ReplicaSet, Integer> sizes() {
     var only = onlyOne();
     if (only.isPresent()) {
       return Sets.replicas(only.get()) == bounds.replicas() ? Map.of() : Map.of(only.get(), bounds.replicas());
     }
     if (rollout.newest().filter(this::isSaturated).isPresent()) {
-      var none = new LinkedHashMap<ObjectNode, Integer>();
+      var none = new LinkedHashMap<ReplicaSet, Integer>();
       Sets.active(rollout.old()).forEach(set -> none.put(set, 0));
       return none;
     }
@@ -35,7 +35,7 @@ final class Scaling {
   }
 
   /** The ReplicaSet that has the pods; the latest when none has any. Empty when several have. */
-  private Optional<ObjectNode> onlyOne() {
+  private Optional<ReplicaSet> onlyOne() {
     var active = Sets.active(rollout.all());
     return switch (active.size()) {
       case 0 -> rollout.newest().or(() -> rollout.old().stream().max(Sets.BY_AGE));
@@ -44,17 +44,17 @@ final class Scaling {
     };
   }
 
-  private boolean isSaturated(ObjectNode set) {
+  private boolean isSaturated(ReplicaSet set) {
     int wanted = bounds.replicas();
     return Sets.replicas(set) == wanted && Annotations.desired(set).orElse(-1) == wanted
         && Sets.available(set) == wanted;
   }
 
-  private Map<ObjectNode, Integer> proportional() {
+  private Map<ReplicaSet, Integer> proportional() {
     int allowed = bounds.replicas() > 0 ? bounds.most() : 0;
     int toAdd = allowed - Sets.replicas(rollout.all());
     int added = 0;
-    var sizes = new LinkedHashMap<ObjectNode, Integer>();
+    var sizes = new LinkedHashMap<ReplicaSet, Integer>();
     for (var set : sorted(toAdd)) {
       int share = share(set, toAdd, added);
       sizes.put(set, Sets.replicas(set) + share);
@@ -67,14 +67,14 @@ final class Scaling {
   }
 
   /** The largest first; of equal ones the newer when growing, the older when shrinking. */
-  private List<ObjectNode> sorted(int toAdd) {
-    var largest = Comparator.<ObjectNode>comparingInt(Sets::replicas).reversed();
+  private List<ReplicaSet> sorted(int toAdd) {
+    var largest = Comparator.<ReplicaSet>comparingInt(Sets::replicas).reversed();
     return Sets.active(rollout.all()).stream()
         .sorted(largest.thenComparing(toAdd > 0 ? Sets.BY_AGE.reversed() : Sets.BY_AGE))
         .toList();
   }
 
-  private int share(ObjectNode set, int toAdd, int added) {
+  private int share(ReplicaSet set, int toAdd, int added) {
     if (toAdd == 0 || toAdd == added) {
       return 0;
     }
@@ -83,14 +83,14 @@ final class Scaling {
   }
 
   /** What keeps its part of the whole, measured by the size that it was last scaled for. */
-  private int fraction(ObjectNode set) {
+  private int fraction(ReplicaSet set) {
     int size = Sets.replicas(set);
     if (bounds.replicas() == 0) {
       return -size;
     }
     int whole = Annotations.most(set).orElse(0);
     if (whole == 0) {
-      whole = rollout.deployment().path("status").path("replicas").asInt(0);
+      whole = rollout.deployment().status().replicas();
     }
     return whole == 0 ? 0 : (int) Math.round((double) size * bounds.most() / whole) - size;
   }

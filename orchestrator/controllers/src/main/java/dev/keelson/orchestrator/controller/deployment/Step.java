@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 
 /** One action for a ReplicaSet. */
 sealed interface Step {
-  record Create(ObjectNode set) implements Step {}
+  record Create(ReplicaSet set) implements Step {}
 
   /** Writes the ReplicaSet as it is to be, in the place of the one that was seen. */
-  record Write(ObjectNode before, ObjectNode after) implements Step {}
+  record Write(ReplicaSet before, ReplicaSet after) implements Step {}
 
-  record Delete(ObjectNode set) implements Step {}
+  record Delete(ReplicaSet set) implements Step {}
 }

@@ -5,7 +5,7 @@
  * <p>Enter at {@link dev.keelson.orchestrator.controller.deployment.DeploymentController}. {@link
  * dev.keelson.orchestrator.controller.deployment.RolloutPlan} computes the actions from a {@link
  * dev.keelson.orchestrator.controller.deployment.Rollout}; {@link
- * dev.keelson.orchestrator.controller.deployment.DeploymentStatus} and {@link
+ * dev.keelson.orchestrator.controller.deployment.RolloutStatus} and {@link
  * dev.keelson.orchestrator.controller.deployment.Progress} compute the status. The only state is which of its writes
  * are not in the cache yet.
  *

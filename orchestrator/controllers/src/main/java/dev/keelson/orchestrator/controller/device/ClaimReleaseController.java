@@ -1,21 +1,20 @@
 package dev.keelson.orchestrator.controller.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodClaims;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaimConsumerReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +28,13 @@ public final class ClaimReleaseController implements Controller {
   private static final Duration RECHECK = Duration.ofSeconds(30);
 
   private final ApiClient client;
-  private final Indexer pods;
-  private final Indexer claims;
+  private final Lister<Pod> pods;
+  private final Lister<ResourceClaim> claims;
 
   public ClaimReleaseController(ControllerContext context) {
     client = context.client();
-    pods = context.informers().of(ResourceTypes.PODS);
-    claims = context.informers().of(ResourceTypes.RESOURCE_CLAIMS);
+    pods = context.informers().of(Pod.TYPE);
+    claims = context.informers().of(ResourceClaim.TYPE);
   }
 
   @Override
@@ -45,10 +44,10 @@ public final class ClaimReleaseController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.RESOURCE_CLAIMS);
-    sources.on(ResourceTypes.PODS, pod -> !PodClaims.any(pod) ? Stream.empty()
+    sources.onEach(ResourceClaim.TYPE);
+    sources.on(Pod.TYPE, pod -> !PodClaims.any(pod) ? Stream.empty()
         : Stream.concat(PodClaims.names(pod).values().stream().map(name -> beside(pod, name)),
-            claims.controlledBy(Metadata.uid(pod)).stream().map(ObjectKey::of)));
+            claims.controlledBy(pod.uid()).stream().map(ObjectKey::of)));
   }
 
   @Override
@@ -57,68 +56,66 @@ public final class ClaimReleaseController implements Controller {
     if (claim.isEmpty()) {
       return Outcome.SETTLED;
     }
-    var consumers = claim.get().path("status").path("reservedFor").valueStream()
+    var consumers = claim.get().status().reservedFor().stream()
         .filter(consumer -> !isPod(consumer) || isActive(claim.get(), consumer)).toList();
     release(claim.get(), consumers);
-    if (consumers.isEmpty() && !Metadata.isDeleting(claim.get()) && isOfFinishedPod(claim.get())) {
-      client.deleteIfThere(ResourceTypes.RESOURCE_CLAIMS, key, Deletion.usual().ifUid(Metadata.uid(claim.get())));
+    if (consumers.isEmpty() && !claim.get().isDeleting() && isOfFinishedPod(claim.get())) {
+      client.deleteIfThere(ResourceClaim.TYPE, key, Deletion.usual().ifUid(claim.get().uid()));
     }
-    return consumers.stream().anyMatch(consumer -> isPod(consumer) && cached(claim.get(), consumer).isEmpty())
+    return consumers.stream()
+        .anyMatch(consumer -> isPod(consumer) && cached(claim.get(), consumer.name(), consumer.uid()).isEmpty())
         ? Outcome.checkAgainAfter(RECHECK) : Outcome.SETTLED;
   }
 
   /** Each write names the version that was decided on, so a reservation that came in between is never lost. */
-  private void release(ObjectNode cached, List<JsonNode> consumers) {
-    var claim = cached.deepCopy();
-    var status = claim.withObjectProperty("status");
-    boolean lostConsumers = consumers.size() < status.path("reservedFor").size();
+  private void release(ResourceClaim cached, List<ResourceClaimConsumerReference> consumers) {
+    var claim = cached.copy();
+    var status = claim.editStatus();
+    boolean lostConsumers = consumers.size() < status.reservedFor().size();
     // A claim that is allocated but was never reserved may be waiting for the binding of its pod.
-    boolean free = consumers.isEmpty() && Metadata.finalizers(claim).contains(FINALIZER)
-        && (lostConsumers || Metadata.isDeleting(claim));
-    if (lostConsumers || (free && status.has("allocation"))) {
-      status.putArray("reservedFor").addAll(consumers);
+    boolean free = consumers.isEmpty() && claim.metadata().finalizers().contains(FINALIZER)
+        && (lostConsumers || claim.isDeleting());
+    if (lostConsumers || (free && status.hasAllocation())) {
+      status.setReservedFor(consumers);
       if (free) {
-        status.remove("allocation");
+        status.removeAllocation();
       }
-      claim = client.updateStatus(ResourceTypes.RESOURCE_CLAIMS, claim);
+      claim = client.updateStatus(ResourceClaim.TYPE, claim);
     }
     if (free) {
-      Metadata.finalizers(claim, Metadata.finalizers(claim).stream().filter(name -> !name.equals(FINALIZER)).toList());
-      client.update(ResourceTypes.RESOURCE_CLAIMS, claim);
+      claim.metadata().finalizers().removeIf(FINALIZER::equals);
+      claim.metadata().omitEmpty();
+      client.update(ResourceClaim.TYPE, claim);
     }
   }
 
-  private static boolean isPod(JsonNode consumer) {
-    return consumer.path("apiGroup").asText("").isEmpty() && consumer.path("resource").asText().equals("pods");
+  private static boolean isPod(ResourceClaimConsumerReference consumer) {
+    return consumer.apiGroup().isEmpty() && consumer.resource().equals("pods");
   }
 
   /** The scheduler may know a pod before this cache does, so the server is asked before devices are taken away. */
-  private boolean isActive(ObjectNode claim, JsonNode consumer) {
-    return cached(claim, consumer)
-        .or(() -> client.find(ResourceTypes.PODS, beside(claim, consumer.path("name").asText()))
-            .filter(pod -> isMeant(pod, consumer)))
+  private boolean isActive(ResourceClaim claim, ResourceClaimConsumerReference consumer) {
+    return cached(claim, consumer.name(), consumer.uid())
+        .or(() -> client.find(Pod.TYPE, beside(claim, consumer.name()))
+            .filter(pod -> pod.uid().equals(consumer.uid())))
         .filter(pod -> !isFinished(pod)).isPresent();
   }
 
   /** The garbage collector deletes the claims of pods that no longer exist. */
-  private boolean isOfFinishedPod(ObjectNode claim) {
-    return OwnerReferences.controller(claim).flatMap(owner -> cached(claim, owner))
+  private boolean isOfFinishedPod(ResourceClaim claim) {
+    return OwnerReferences.controller(claim).flatMap(owner -> cached(claim, owner.name(), owner.uid()))
         .filter(ClaimReleaseController::isFinished).isPresent();
   }
 
-  private Optional<ObjectNode> cached(ObjectNode claim, JsonNode reference) {
-    return pods.get(beside(claim, reference.path("name").asText())).filter(pod -> isMeant(pod, reference));
+  private Optional<Pod> cached(ResourceClaim claim, String podName, String podUid) {
+    return pods.get(beside(claim, podName)).filter(pod -> pod.uid().equals(podUid));
   }
 
-  private static boolean isMeant(ObjectNode pod, JsonNode reference) {
-    return Metadata.uid(pod).equals(reference.path("uid").asText());
+  private static boolean isFinished(Pod pod) {
+    return PodPhases.isEnded(pod) || (pod.isDeleting() && pod.spec().nodeName().isEmpty());
   }
 
-  private static boolean isFinished(ObjectNode pod) {
-    return PodPhase.isEnded(pod) || (Metadata.isDeleting(pod) && Pods.nodeName(pod).isEmpty());
-  }
-
-  private static ObjectKey beside(ObjectNode object, String name) {
-    return new ObjectKey(Metadata.namespace(object), name);
+  private static ObjectKey beside(ApiObject object, String name) {
+    return new ObjectKey(object.namespace(), name);
   }
 }

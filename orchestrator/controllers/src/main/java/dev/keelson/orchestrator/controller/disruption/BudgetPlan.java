@@ -1,17 +1,18 @@
 package dev.keelson.orchestrator.controller.disruption;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.IntOrPercent;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.DisruptionBudgets;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudgetStatus;
+import dev.keelson.orchestrator.value.IntOrString;
 import dev.keelson.orchestrator.value.Times;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Computes the status of a disruption budget (kubernetes' trySync). */
@@ -19,12 +20,12 @@ final class BudgetPlan {
   /** An eviction that has not become a deletion after this will not; kubernetes' DeletionTimeout. */
   private static final Duration EVICTION_MAX = Duration.ofMinutes(2);
 
-  private final ObjectNode budget;
-  private final List<ObjectNode> pods;
+  private final PodDisruptionBudget budget;
+  private final List<Pod> pods;
   private final Instant now;
 
   /** Looks at a budget and the pods that it protects. */
-  BudgetPlan(ObjectNode budget, List<ObjectNode> pods, Instant now) {
+  BudgetPlan(PodDisruptionBudget budget, List<Pod> pods, Instant now) {
     this.budget = budget;
     this.pods = List.copyOf(pods);
     this.now = now;
@@ -32,11 +33,11 @@ final class BudgetPlan {
 
   /** Whether the budget is a part of what the pods' owners want, so that the owners' sizes have to be known. */
   boolean asksForOwners() {
-    return spec("maxUnavailable").isValueNode() || IntOrPercent.isPercent(spec("minAvailable"));
+    return budget.spec().hasMaxUnavailable() || minAvailable().isPercent();
   }
 
-  private JsonNode spec(String field) {
-    return budget.path("spec").path(field);
+  private IntOrString minAvailable() {
+    return budget.spec().minAvailable().orElse(IntOrString.of(0));
   }
 
   /**
@@ -44,49 +45,44 @@ final class BudgetPlan {
    *
    * @param wanted how many pods their owners want; ignored when {@link #asksForOwners} says no
    */
-  ObjectNode status(int wanted) {
+  PodDisruptionBudgetStatus status(int wanted) {
     int expected = asksForOwners() ? wanted : pods.size();
     int desired = desired(expected);
     int healthy = healthy();
-    var status = JsonNodeFactory.instance.objectNode()
-        .put("observedGeneration", Metadata.generation(budget))
-        .put("currentHealthy", healthy)
-        .put("desiredHealthy", desired)
-        .put("expectedPods", expected)
+    var status = PodDisruptionBudgetStatus.empty()
+        .setObservedGeneration(budget.metadata().generation())
+        .setCurrentHealthy(healthy)
+        .setDesiredHealthy(desired)
+        .setExpectedPods(expected)
         // Without pods no disruption is allowed, because the first ones may be created before the next computation.
-        .put("disruptionsAllowed", expected > 0 ? Math.max(0, healthy - desired) : 0);
+        .setDisruptionsAllowed(expected > 0 ? Math.max(0, healthy - desired) : 0);
     var evicted = evicted();
     if (!evicted.isEmpty()) {
-      status.set("disruptedPods", evicted);
+      status.setDisruptedPods(evicted);
     }
-    var conditions = budget.path("status").path("conditions");
-    if (conditions.isArray()) {
-      status.set("conditions", conditions.deepCopy());
-    }
-    DisruptionBudgets.putCondition(status, Times.seconds(now));
+    status.setConditions(budget.status().copy().conditions());
+    DisruptionBudgets.putCondition(status, now);
     return status;
   }
 
   private int desired(int expected) {
-    var most = spec("maxUnavailable");
-    return most.isValueNode()
-        ? Math.max(0, expected - IntOrPercent.of(most, expected, RoundingMode.UP))
-        : IntOrPercent.of(spec("minAvailable"), expected, RoundingMode.UP);
+    return budget.spec().maxUnavailable().map(most -> Math.max(0, expected - most.scaled(expected, RoundingMode.UP)))
+        .orElseGet(() -> minAvailable().scaled(expected, RoundingMode.UP));
   }
 
   private int healthy() {
     return (int) pods.stream()
-        .filter(pod -> !Pods.isDeleting(pod) && Pods.isReady(pod))
+        .filter(pod -> !pod.isDeleting() && Pods.isReady(pod))
         .filter(pod -> evictionEnds(pod).filter(end -> end.isAfter(now)).isEmpty())
         .count();
   }
 
   /** Evictions that were granted and are not yet seen as deletions. */
-  private ObjectNode evicted() {
-    var evicted = JsonNodeFactory.instance.objectNode();
+  private Map<String, Instant> evicted() {
+    var evicted = new LinkedHashMap<String, Instant>();
     for (var pod : pods) {
-      if (!Pods.isDeleting(pod) && evictionEnds(pod).filter(end -> !end.isBefore(now)).isPresent()) {
-        evicted.set(Metadata.name(pod), evictedAt(pod));
+      if (!pod.isDeleting() && evictionEnds(pod).filter(end -> !end.isBefore(now)).isPresent()) {
+        evicted.put(pod.name(), evictedAt(pod).orElseThrow());
       }
     }
     return evicted;
@@ -95,7 +91,7 @@ final class BudgetPlan {
   /** When the account has to be settled though nothing happens. */
   Optional<Duration> untilNextEnd() {
     return pods.stream()
-        .filter(pod -> !Pods.isDeleting(pod))
+        .filter(pod -> !pod.isDeleting())
         .flatMap(pod -> evictionEnds(pod).stream())
         .map(end -> Duration.between(now, end))
         .filter(left -> !left.isNegative())
@@ -105,18 +101,19 @@ final class BudgetPlan {
   }
 
   /** Pods that were to be deleted and were not. */
-  List<ObjectNode> notDeleted() {
+  List<Pod> notDeleted() {
     return pods.stream()
-        .filter(pod -> !Pods.isDeleting(pod))
+        .filter(pod -> !pod.isDeleting())
         .filter(pod -> evictionEnds(pod).filter(end -> end.isBefore(now)).isPresent())
         .toList();
   }
 
-  private Optional<Instant> evictionEnds(JsonNode pod) {
-    return Pods.time(evictedAt(pod)).map(at -> at.plus(EVICTION_MAX));
+  private Optional<Instant> evictionEnds(Pod pod) {
+    return evictedAt(pod).map(at -> at.plus(EVICTION_MAX));
   }
 
-  private JsonNode evictedAt(JsonNode pod) {
-    return budget.path("status").path("disruptedPods").path(Metadata.name(pod));
+  private Optional<Instant> evictedAt(Pod pod) {
+    // A null in the map is read as the zero time.
+    return budget.status().disruptedPods().find(pod.name()).filter(at -> !at.equals(Times.ZERO));
   }
 }

@@ -1,19 +1,18 @@
 package dev.keelson.orchestrator.controller.disruption;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.discovery.ScaledKinds;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.DisruptionBudgets;
-import dev.keelson.orchestrator.value.Times;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudgetStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +23,14 @@ public final class DisruptionController implements Controller {
   private static final Duration UNKNOWN_OWNER = Duration.ofSeconds(30);
 
   private final ControllerContext context;
-  private final Indexer budgets;
-  private final Indexer pods;
+  private final Lister<PodDisruptionBudget> budgets;
+  private final Lister<Pod> pods;
   private final Owners owners;
 
   public DisruptionController(ControllerContext context) {
     this.context = context;
-    budgets = context.informers().of(ResourceTypes.POD_DISRUPTION_BUDGETS);
-    pods = context.informers().of(ResourceTypes.PODS);
+    budgets = context.informers().of(PodDisruptionBudget.TYPE);
+    pods = context.informers().of(Pod.TYPE);
     owners = new Owners(context.informers(), new ScaledKinds(context.client()));
   }
 
@@ -42,12 +41,12 @@ public final class DisruptionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.POD_DISRUPTION_BUDGETS);
-    sources.on(ResourceTypes.PODS, this::protecting);
+    sources.onEach(PodDisruptionBudget.TYPE);
+    sources.on(Pod.TYPE, this::protecting);
   }
 
-  private Stream<ObjectKey> protecting(ObjectNode pod) {
-    return budgets.inNamespace(Metadata.namespace(pod)).stream()
+  private Stream<ObjectKey> protecting(Pod pod) {
+    return budgets.inNamespace(pod.namespace()).stream()
         .filter(budget -> DisruptionBudgets.protects(budget, pod))
         .map(ObjectKey::of);
   }
@@ -57,8 +56,8 @@ public final class DisruptionController implements Controller {
     return budgets.get(key).map(this::reconcile).orElse(Outcome.SETTLED);
   }
 
-  private Outcome reconcile(ObjectNode budget) {
-    var matching = pods.inNamespace(Metadata.namespace(budget)).stream()
+  private Outcome reconcile(PodDisruptionBudget budget) {
+    var matching = pods.inNamespace(budget.namespace()).stream()
         .filter(pod -> DisruptionBudgets.protects(budget, pod))
         .toList();
     var plan = new BudgetPlan(budget, matching, context.clock().instant());
@@ -77,38 +76,36 @@ public final class DisruptionController implements Controller {
     return plan.untilNextEnd().map(Outcome::checkAgainAfter).orElse(Outcome.SETTLED);
   }
 
-  private void recordUnmanaged(ObjectNode budget) {
+  private void recordUnmanaged(PodDisruptionBudget budget) {
     recordEvent(budget, EventType.WARNING, "UnmanagedPods", "Pods selected by this PodDisruptionBudget (selector: "
-        + budget.at("/spec/selector") + ") were found to be unmanaged. As a result, the status of the PDB cannot be"
+        + budget.spec().selector() + ") were found to be unmanaged. As a result, the status of the PDB cannot be"
         + " calculated correctly, which may result in undefined behavior. To account for these pods please set"
         + " \".spec.minAvailable\" field of the PDB to an integer value.");
   }
 
-  private void recordUndeleted(ObjectNode budget, List<ObjectNode> pods) {
+  private void recordUndeleted(PodDisruptionBudget budget, List<Pod> pods) {
     pods.forEach(pod -> recordEvent(pod, EventType.WARNING, "NotDeleted",
         "Pod was expected by PDB " + ObjectKey.of(budget) + " to be deleted but it wasn't"));
   }
 
   /** Some pods may be unknown, so nothing may be evicted. */
-  private Outcome fail(ObjectNode budget, String why) {
+  private Outcome fail(PodDisruptionBudget budget, String why) {
     recordEvent(budget, EventType.WARNING, "CalculateExpectedPodCountFailed",
         "Failed to calculate the number of expected pods: " + why);
-    var status = budget.path("status") instanceof ObjectNode last ? last.deepCopy() : budget.objectNode();
-    DisruptionBudgets.putFailure(status, why, Times.seconds(context.clock().instant()));
+    var status = budget.status().copy();
+    DisruptionBudgets.putFailure(status, why, context.clock().instant());
     write(budget, status);
     // The informer may have received the pods before their owner.
     return Outcome.checkAgainAfter(UNKNOWN_OWNER);
   }
 
-  private void recordEvent(ObjectNode about, EventType type, String reason, String message) {
+  private void recordEvent(ApiObject about, EventType type, String reason, String message) {
     context.events().record(about, type, reason, message);
   }
 
-  private void write(ObjectNode budget, ObjectNode status) {
-    if (!Trees.same(budget.path("status"), status)) {
-      var updated = budget.deepCopy();
-      updated.set("status", status);
-      context.client().updateStatus(ResourceTypes.POD_DISRUPTION_BUDGETS, updated);
+  private void write(PodDisruptionBudget budget, PodDisruptionBudgetStatus status) {
+    if (!budget.status().sameAs(status)) {
+      context.client().updateStatus(PodDisruptionBudget.TYPE, budget.copy().setStatus(status));
     }
   }
 }

@@ -1,22 +1,22 @@
 package dev.keelson.orchestrator.controller.disruption;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.discovery.ScaledKinds;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,10 +24,7 @@ import java.util.Optional;
  * stateful sets, and everything else with a scale.
  */
 final class Owners {
-  private static final List<ResourceType> SCALED = List.of(ResourceTypes.REPLICA_SETS, ResourceTypes.DEPLOYMENTS,
-      ResourceTypes.STATEFUL_SETS, ResourceTypes.REPLICATION_CONTROLLERS);
-
-  private final Map<ResourceType, Indexer> byType = new LinkedHashMap<>();
+  private final List<Lister<?>> watched;
   private final ScaledKinds others;
 
   /**
@@ -41,10 +38,11 @@ final class Owners {
 
   Owners(Informers informers, ScaledKinds others) {
     this.others = others;
-    SCALED.forEach(type -> byType.put(type, informers.of(type)));
+    watched = List.of(informers.of(ReplicaSet.TYPE), informers.of(Deployment.TYPE), informers.of(StatefulSet.TYPE),
+        informers.of(ReplicationController.TYPE));
   }
 
-  Sum of(List<ObjectNode> pods) {
+  Sum of(List<Pod> pods) {
     var wantedByUid = new HashMap<String, Integer>();
     var seen = new HashSet<String>();
     boolean hasUnmanaged = false;
@@ -54,10 +52,11 @@ final class Owners {
       if (!uid.isEmpty() && seen.add(uid)) {
         var owner = scaledOwner(pod).or(() -> scale(pod));
         if (owner.isEmpty()) {
-          var why = "found no controllers for pod \"" + Metadata.name(pod) + "\"";
+          var why = "found no controllers for pod \"" + pod.name() + "\"";
           return new Sum(0, hasUnmanaged, Optional.of(why));
         }
-        wantedByUid.put(Metadata.uid(owner.get()), owner.get().path("spec").path("replicas").asInt(1));
+        // All these kinds have the number in the same field as a ReplicaSet.
+        wantedByUid.put(owner.get().uid(), ReplicaSet.of(owner.get().json()).spec().replicas().orElse(1));
       }
     }
     int wanted = wantedByUid.values().stream().mapToInt(Integer::intValue).sum();
@@ -65,13 +64,12 @@ final class Owners {
   }
 
   /** The scale of an owner of another kind. It is read each time, because these kinds are not watched. */
-  private Optional<ObjectNode> scale(JsonNode pod) {
+  private Optional<Scale> scale(Pod pod) {
     var reference = OwnerReferences.controller(pod).orElseThrow();
     try {
-      var type = others.type(reference.path("apiVersion").asText(), reference.path("kind").asText());
-      var key = new ObjectKey(Metadata.namespace(pod), reference.path("name").asText());
-      return Optional.of(others.scale(type, key))
-          .filter(scale -> Metadata.uid(scale).equals(reference.path("uid").asText()));
+      var type = others.type(reference.apiVersion(), reference.kind());
+      var key = new ObjectKey(pod.namespace(), reference.name());
+      return Optional.of(others.read(type, key)).filter(scale -> scale.uid().equals(reference.uid()));
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.NOT_FOUND) {
         throw refusal;
@@ -81,17 +79,16 @@ final class Owners {
   }
 
   /** A replica set wants what its deployment lets it; the deployment knows the whole. */
-  private Optional<ObjectNode> scaledOwner(JsonNode pod) {
+  private Optional<ApiObject> scaledOwner(Pod pod) {
     var owner = owner(pod);
     return owner.flatMap(this::owner).or(() -> owner);
   }
 
-  private Optional<ObjectNode> owner(JsonNode object) {
-    for (var known : byType.entrySet()) {
-      var type = known.getKey();
-      var owner = OwnerReferences.controllerName(object, type.group(), type.kind())
-          .flatMap(name -> known.getValue().get(new ObjectKey(Metadata.namespace(object), name)))
-          .filter(each -> Metadata.uid(each).equals(OwnerReferences.controllerUid(object)));
+  private Optional<ApiObject> owner(ApiObject object) {
+    for (var lister : watched) {
+      var owner = OwnerReferences.controllerName(object, lister.type())
+          .<ApiObject>flatMap(name -> lister.get(new ObjectKey(object.namespace(), name)))
+          .filter(each -> each.uid().equals(OwnerReferences.controllerUid(object)));
       if (owner.isPresent()) {
         return owner;
       }

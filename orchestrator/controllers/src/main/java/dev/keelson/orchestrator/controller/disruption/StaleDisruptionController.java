@@ -1,25 +1,21 @@
 package dev.keelson.orchestrator.controller.disruption;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Removes the condition DisruptionTarget from a pod that still exists two minutes later. */
@@ -33,12 +29,12 @@ public final class StaleDisruptionController implements Controller {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer pods;
+  private final Lister<Pod> pods;
 
   public StaleDisruptionController(ControllerContext context) {
     client = context.client();
     clock = context.clock();
-    pods = context.informers().of(ResourceTypes.PODS);
+    pods = context.informers().of(Pod.TYPE);
   }
 
   @Override
@@ -48,23 +44,17 @@ public final class StaleDisruptionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.PODS, (_, after) ->
+    sources.on(Pod.TYPE, (_, after) ->
         after.filter(pod -> since(pod).isPresent()).map(ObjectKey::of).ifPresent(sources::wake));
   }
 
   /** When it was said that the pod would have to go, if nothing has come of that yet. */
-  private static Optional<Instant> since(ObjectNode pod) {
-    return Pods.isDeleting(pod) || PodPhase.isEnded(pod)
+  private static Optional<Instant> since(Pod pod) {
+    return pod.isDeleting() || PodPhases.isEnded(pod)
         ? Optional.empty()
-        : Conditions.find(pod, CONDITION)
-            .filter(condition -> condition.path("status").asText("").equals("True"))
-            .filter(condition -> !condition.path("reason").asText("").equals(BY_KUBELET))
-            .map(StaleDisruptionController::time);
-  }
-
-  private static Instant time(JsonNode condition) {
-    var text = condition.path("lastTransitionTime").asText("");
-    return text.isEmpty() ? Instant.EPOCH : Times.parse(text);
+        : pod.status().condition(CONDITION)
+            .filter(condition -> condition.isTrue() && !condition.reason().equals(BY_KUBELET))
+            .map(condition -> condition.lastTransitionTime().orElse(Instant.EPOCH));
   }
 
   @Override
@@ -78,14 +68,14 @@ public final class StaleDisruptionController implements Controller {
     if (left.isPositive()) {
       return Outcome.checkAgainAfter(left);
     }
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Pod.empty();
     // Somebody may have said it again, which the informer has not received yet.
-    body.putObject("metadata").put("uid", Metadata.uid(pod.get()))
-        .put("resourceVersion", Metadata.resourceVersion(pod.get()));
-    var condition = body.putObject("status").putArray("conditions").addObject().put("type", CONDITION)
-        .put("status", "False").put("lastTransitionTime", Times.seconds(clock.instant()));
+    body.editMetadata().setUid(pod.get().uid())
+        .setResourceVersion(pod.get().metadata().resourceVersion());
+    var condition = PodCondition.empty().setType(CONDITION).setStatus("False").setLastTransitionTime(clock.instant());
     Conditions.observe(condition, pod.get());
-    client.patch(ResourceTypes.PODS, key, Patch.strategic(body).status());
+    body.editStatus().setConditions(List.of(condition));
+    client.patch(Pod.TYPE, key, Patch.strategic(body).status());
     return Outcome.SETTLED;
   }
 }

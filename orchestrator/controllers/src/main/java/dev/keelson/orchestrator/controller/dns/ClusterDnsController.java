@@ -1,24 +1,21 @@
 package dev.keelson.orchestrator.controller.dns;
 
-import static dev.keelson.orchestrator.client.ResourceTypes.ENDPOINT_SLICES;
-import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
-import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
-
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
-import dev.keelson.orchestrator.value.KubeletNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,17 +35,17 @@ public final class ClusterDnsController implements Controller {
   private static final int AGENTS_MAX = 16;
 
   private final ApiClient client;
-  private final Indexer services;
-  private final Indexer slices;
-  private final Indexer nodes;
+  private final Lister<Service> services;
+  private final Lister<EndpointSlice> slices;
+  private final Lister<Node> nodes;
   private final boolean agentsServe;
 
   /** @param agentsServe false with {@code --disable=dns} */
   public ClusterDnsController(ControllerContext context, boolean agentsServe) {
     this.client = context.client();
-    this.services = context.informers().of(SERVICES);
-    this.slices = context.informers().of(ENDPOINT_SLICES);
-    this.nodes = context.informers().of(NODES);
+    this.services = context.informers().of(Service.TYPE);
+    this.slices = context.informers().of(EndpointSlice.TYPE);
+    this.nodes = context.informers().of(Node.TYPE);
     this.agentsServe = agentsServe;
   }
 
@@ -59,65 +56,67 @@ public final class ClusterDnsController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    for (var type : List.of(SERVICES, ENDPOINT_SLICES)) {
-      sources.on(type, object -> Stream.of(KUBE_DNS)
-          .filter(_ -> List.of(KUBE_DNS, NodeDnsService.KEY).contains(ObjectKey.of(object))));
-    }
-    sources.on(NODES, (before, after) -> {
+    sources.on(Service.TYPE, ClusterDnsController::keyFor);
+    sources.on(EndpointSlice.TYPE, ClusterDnsController::keyFor);
+    sources.on(Node.TYPE, (before, after) -> {
       if (!inputs(before).equals(inputs(after))) {
         sources.wake(KUBE_DNS);
       }
     });
   }
 
+  private static Stream<ObjectKey> keyFor(ApiObject object) {
+    return Stream.of(KUBE_DNS).filter(_ -> List.of(KUBE_DNS, NodeDnsService.KEY).contains(ObjectKey.of(object)));
+  }
+
   /** The same for a missing node and a hollow one, so that thousands of those wake nobody. */
-  private static List<Object> inputs(Optional<ObjectNode> node) {
+  private static List<Object> inputs(Optional<Node> node) {
     return List.of(node.filter(KubeletNodes::hasKubelet).isPresent(),
         node.map(ClusterDnsController::agentAddresses).orElse(List.of()));
   }
 
   /** Empty unless the node has an agent and is Ready. */
-  private static List<String> agentAddresses(ObjectNode node) {
-    return !KubeletNodes.hasAgent(node) || !Conditions.isTrue(node, "Ready") ? List.of()
-        : node.at("/status/addresses").valueStream().filter(each -> each.path("type").asText().equals("InternalIP"))
-            .flatMap(each -> IpSyntax.parse(each.path("address").asText()).stream())
+  private static List<String> agentAddresses(Node node) {
+    return !KubeletNodes.hasAgent(node) || !node.status().isTrue("Ready") ? List.of()
+        : node.status().addresses().stream().filter(each -> each.type().equals("InternalIP"))
+            .flatMap(each -> IpSyntax.parse(each.address()).stream())
             .filter(ip -> !ip.isLoopbackAddress() && !ip.isLinkLocalAddress() && !ip.isAnyLocalAddress())
             .map(IpSyntax::text).toList();
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    var reservation = services.get(KUBE_DNS)
-        .filter(service -> service.at("/metadata/labels").path(PROXY_LABEL).asText().equals(RESERVED));
+    var reservation = services.get(KUBE_DNS).filter(service -> service.label(PROXY_LABEL).equals(RESERVED));
     if (reservation.isPresent() && (!agentsServe || hasSelector(reservation.get()))) {
       release(reservation.get());
       reservation = Optional.empty();
     }
-    var address = reservation.map(service -> service.at("/spec/clusterIP").asText())
+    var address = reservation.map(service -> service.spec().clusterIP())
         .filter(_ -> nodes.all().stream().anyMatch(KubeletNodes::hasKubelet));
     var agents = address.stream().flatMap(dns -> nodes.all().stream().flatMap(node -> agentAddresses(node).stream())
         .filter(agent -> IpSyntax.isV6(agent) == IpSyntax.isV6(dns))).distinct().sorted().limit(AGENTS_MAX).toList();
     if (agents.isEmpty()) { // The garbage collector deletes the slice.
       services.get(NodeDnsService.KEY).filter(NodeDnsService::isOurs).ifPresent(service ->
-          client.deleteIfThere(SERVICES, NodeDnsService.KEY, Deletion.background().ifUid(Metadata.uid(service))));
+          client.deleteIfThere(Service.TYPE, NodeDnsService.KEY, Deletion.background().ifUid(service.uid())));
     } else {
       share(address.orElseThrow(), agents);
     }
     return Outcome.SETTLED;
   }
 
-  private static boolean hasSelector(ObjectNode service) {
-    return !service.at("/spec/selector").isEmpty();
+  private static boolean hasSelector(Service service) {
+    return !service.spec().selector().isEmpty();
   }
 
   /** A manifest that was applied over the reservation has kept its label, so no proxy would serve its pods. */
-  private void release(ObjectNode reservation) {
+  private void release(Service reservation) {
     if (hasSelector(reservation)) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.putObject("metadata").put("uid", Metadata.uid(reservation)).putObject("labels").putNull(PROXY_LABEL);
-      client.patch(SERVICES, KUBE_DNS, Patch.merge(body));
+      var body = Service.empty();
+      body.editMetadata().setUid(reservation.uid()).editLabels().putNull(PROXY_LABEL);
+      client.patch(Service.TYPE, KUBE_DNS, Patch.merge(body));
     } else {
-      client.deleteIfThere(SERVICES, KUBE_DNS, Deletion.usual().ifVersion(Metadata.resourceVersion(reservation)));
+      client.deleteIfThere(Service.TYPE, KUBE_DNS,
+          Deletion.usual().ifVersion(reservation.metadata().resourceVersion()));
     }
   }
 
@@ -126,21 +125,22 @@ public final class ClusterDnsController implements Controller {
     var key = NodeDnsService.KEY;
     var service = services.get(key);
     if (service.isEmpty()) {
-      client.createIfAbsent(SERVICES, key.namespace(), NodeDnsService.service(address));
+      client.createIfAbsent(Service.TYPE, key.namespace(), NodeDnsService.service(address));
       return;
     }
     if (!NodeDnsService.isOurs(service.get())) {
       return;
     }
-    if (!service.get().at("/status/loadBalancer/ingress/0/ip").asText().equals(address)) {
-      client.patch(SERVICES, key, Patch.merge(NodeDnsService.status(address)).status());
+    var ingress = service.get().status().loadBalancer().ingress();
+    if (!ingress.stream().findFirst().orElse(LoadBalancerIngress.ABSENT).ip().equals(address)) {
+      client.patch(Service.TYPE, key, Patch.merge(NodeDnsService.status(address)).status());
     }
     var wanted = NodeDnsService.slice(service.get(), agents);
     var slice = slices.get(key);
     if (slice.isEmpty()) {
-      client.createIfAbsent(ENDPOINT_SLICES, key.namespace(), wanted);
-    } else if (!slice.get().path("endpoints").equals(wanted.path("endpoints"))) {
-      client.patch(ENDPOINT_SLICES, key, Patch.merge(wanted));
+      client.createIfAbsent(EndpointSlice.TYPE, key.namespace(), wanted);
+    } else if (!slice.get().endpoints().equals(wanted.endpoints())) {
+      client.patch(EndpointSlice.TYPE, key, Patch.merge(wanted));
     }
   }
 }

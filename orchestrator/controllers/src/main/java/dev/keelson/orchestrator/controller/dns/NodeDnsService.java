@@ -1,13 +1,22 @@
 package dev.keelson.orchestrator.controller.dns;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.types.discovery.v1.AddressType;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointConditions;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointPort;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.value.IpSyntax;
-import dev.keelson.orchestrator.value.KubeletNodes;
 import java.util.List;
 
 /**
@@ -22,55 +31,39 @@ final class NodeDnsService {
 
   private NodeDnsService() {}
 
-  static boolean isOurs(JsonNode service) {
-    return service.at("/spec/loadBalancerClass").asText().equals(CLASS);
+  static boolean isOurs(Service service) {
+    return service.spec().loadBalancerClass().orElse("").equals(CLASS);
   }
 
-  static ObjectNode service(String dnsAddress) {
-    var service = named();
-    var spec = service.putObject("spec").put("type", "LoadBalancer").put("loadBalancerClass", CLASS)
-        .put("allocateLoadBalancerNodePorts", false);
-    spec.putArray("ipFamilies").add(family(dnsAddress));
-    spec.set("ports", ports(53));
-    return service;
+  static Service service(String dnsAddress) {
+    return Service.empty().setMetadata(named()).setSpec(ServiceSpec.empty()
+        .setType(ServiceType.LOAD_BALANCER).setLoadBalancerClass(CLASS).setAllocateLoadBalancerNodePorts(false)
+        .setIpFamilies(List.of(IpSyntax.isV6(dnsAddress) ? IPFamily.IPV6 : IPFamily.IPV4))
+        .setPorts(List.of(ServicePort.empty().setName("dns").setProtocol(Protocol.UDP).setPort(53),
+            ServicePort.empty().setName("dns-tcp").setProtocol(Protocol.TCP).setPort(53))));
   }
 
-  static ObjectNode status(String dnsAddress) {
-    var body = JsonNodeFactory.instance.objectNode();
-    body.withObject("/status/loadBalancer").putArray("ingress").addObject().put("ip", dnsAddress);
+  static Service status(String dnsAddress) {
+    var body = Service.empty();
+    body.editStatus().editLoadBalancer().editIngress().add(LoadBalancerIngress.empty().setIp(dnsAddress));
     return body;
   }
 
-  static ObjectNode slice(JsonNode service, List<String> agents) {
-    var slice = named().put("addressType", family(agents.getFirst()));
-    var metadata = Metadata.of(slice);
-    metadata.putObject("labels").put("kubernetes.io/service-name", KEY.name())
-        .put("endpointslice.kubernetes.io/managed-by", OWNER);
-    metadata.putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Service")
-        .put("name", KEY.name()).put("uid", Metadata.uid(service));
-    slice.set("ports", ports(KubeletNodes.DNS_PORT));
-    for (var address : agents) {
-      var endpoint = slice.withArrayProperty("endpoints").addObject();
-      endpoint.putArray("addresses").add(address);
-      endpoint.putObject("conditions").put("ready", true);
-    }
-    return slice;
+  static EndpointSlice slice(Service service, List<String> agents) {
+    var metadata = named();
+    metadata.editLabels().put("kubernetes.io/service-name", KEY.name());
+    metadata.editLabels().put("endpointslice.kubernetes.io/managed-by", OWNER);
+    metadata.editOwnerReferences()
+        .add(OwnerReference.empty().setApiVersion("v1").setKind("Service").setName(KEY.name()).setUid(service.uid()));
+    return EndpointSlice.empty().setMetadata(metadata)
+        .setAddressType(IpSyntax.isV6(agents.getFirst()) ? AddressType.IPV6 : AddressType.IPV4)
+        .setPorts(List.of(EndpointPort.empty().setName("dns").setProtocol(Protocol.UDP).setPort(KubeletNodes.DNS_PORT),
+            EndpointPort.empty().setName("dns-tcp").setProtocol(Protocol.TCP).setPort(KubeletNodes.DNS_PORT)))
+        .setEndpoints(agents.stream().map(address -> Endpoint.empty().setAddresses(List.of(address))
+            .setConditions(EndpointConditions.empty().setReady(true))).toList());
   }
 
-  private static ObjectNode named() {
-    var object = JsonNodeFactory.instance.objectNode();
-    object.putObject("metadata").put("namespace", KEY.namespace()).put("name", KEY.name());
-    return object;
-  }
-
-  private static ArrayNode ports(int port) {
-    var ports = JsonNodeFactory.instance.arrayNode();
-    ports.addObject().put("name", "dns").put("protocol", "UDP").put("port", port);
-    ports.addObject().put("name", "dns-tcp").put("protocol", "TCP").put("port", port);
-    return ports;
-  }
-
-  private static String family(String address) {
-    return IpSyntax.isV6(address) ? "IPv6" : "IPv4";
+  private static ObjectMeta named() {
+    return ObjectMeta.empty().setNamespace(KEY.namespace()).setName(KEY.name());
   }
 }

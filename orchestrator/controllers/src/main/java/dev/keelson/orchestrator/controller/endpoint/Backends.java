@@ -1,15 +1,14 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,62 +20,56 @@ final class Backends {
   private Backends() {}
 
   /** Whether the pods of a service are for us to find. */
-  static boolean isSelecting(JsonNode service) {
-    return !service.path("spec").path("selector").isEmpty()
-        && !service.path("spec").path("type").asText("").equals("ExternalName");
+  static boolean isSelecting(Service service) {
+    return !service.spec().selector().isEmpty() && service.spec().type() != ServiceType.EXTERNAL_NAME;
   }
 
   /** Those with its labels, by name. */
-  static List<ObjectNode> selected(JsonNode service, Indexer pods) {
-    var selector = LabelSelector.ofLabels(service.path("spec").path("selector"));
-    return pods.inNamespace(Metadata.namespace(service)).stream()
-        .filter(pod -> selector.matches(pod.path("metadata").path("labels")))
-        .sorted(Comparator.comparing(Metadata::name)).toList();
+  static List<Pod> selected(Service service, Lister<Pod> pods) {
+    var selector = LabelSelector.ofLabels(service.spec().selector());
+    return pods.inNamespace(service.namespace()).stream()
+        .filter(pod -> selector.matches(pod.metadata().labels()))
+        .sorted(Comparator.comparing(Pod::name)).toList();
   }
 
   /** The services that have chosen the pod by its labels. */
-  static Stream<ObjectKey> servicesOf(JsonNode pod, Indexer services) {
-    var labels = pod.path("metadata").path("labels");
-    return services.inNamespace(Metadata.namespace(pod)).stream()
+  static Stream<ObjectKey> servicesOf(Pod pod, Lister<Service> services) {
+    var labels = pod.metadata().labels();
+    return services.inNamespace(pod.namespace()).stream()
         .filter(service -> isSelecting(service)
-            && LabelSelector.ofLabels(service.path("spec").path("selector")).matches(labels))
+            && LabelSelector.ofLabels(service.spec().selector()).matches(labels))
         .map(ObjectKey::of);
   }
 
   /** Whether the pod can serve at all, now or when it is ready. */
-  static boolean isServing(JsonNode pod, boolean alsoTerminating) {
-    boolean addressed = !pod.path("status").path("podIP").asText("").isEmpty()
-        || !pod.path("status").path("podIPs").isEmpty();
-    return !PodPhase.isEnded(pod) && addressed && (alsoTerminating || !Metadata.isDeleting(pod));
+  static boolean isServing(Pod pod, boolean alsoTerminating) {
+    boolean addressed = !pod.status().podIP().isEmpty() || !pod.status().podIPs().isEmpty();
+    return !PodPhases.isEnded(pod) && addressed && (alsoTerminating || !pod.isDeleting());
   }
 
-  static boolean publishesUnready(JsonNode service) {
-    return service.path("spec").path("publishNotReadyAddresses").asBoolean(false)
-        || service.path("metadata").path("annotations").path(TOLERATES_UNREADY).asText("").equals("true");
+  static boolean publishesUnready(Service service) {
+    return service.spec().publishNotReadyAddresses() || service.annotation(TOLERATES_UNREADY).equals("true");
   }
 
-  static boolean isHeadless(JsonNode service) {
-    return service.path("spec").path("clusterIP").asText("").equals("None");
+  static boolean isHeadless(Service service) {
+    return service.spec().clusterIP().equals("None");
   }
 
   /** Empty unless the service gives its pods names. */
-  static String hostname(JsonNode pod, JsonNode service) {
-    var spec = pod.path("spec");
-    return spec.path("subdomain").asText("").equals(Metadata.name(service)) ? spec.path("hostname").asText("") : "";
+  static String hostname(Pod pod, Service service) {
+    var spec = pod.spec();
+    return spec.subdomain().equals(service.name()) ? spec.hostname() : "";
   }
 
-  static ObjectNode reference(JsonNode pod) {
-    return JsonNodeFactory.instance.objectNode().put("kind", "Pod").put("namespace", Metadata.namespace(pod))
-        .put("name", Metadata.name(pod)).put("uid", Metadata.uid(pod));
+  static ObjectReference reference(Pod pod) {
+    return ObjectReference.empty().setKind("Pod").setNamespace(pod.namespace()).setName(pod.name()).setUid(pod.uid());
   }
 
   /** The parts of a pod that matter for services. */
-  static List<JsonNode> traits(JsonNode pod) {
-    var status = pod.path("status");
-    var spec = pod.path("spec");
-    return List.of(pod.path("metadata").path("labels"), pod.path("metadata").path("deletionTimestamp"),
-        status.path("phase"), status.path("podIP"), status.path("podIPs"),
-        TextNode.valueOf(String.valueOf(Pods.isReady(pod))), spec.path("nodeName"), spec.path("hostname"),
-        spec.path("subdomain"));
+  static List<Object> traits(Pod pod) {
+    var status = pod.status();
+    var spec = pod.spec();
+    return List.of(pod.metadata().labels().json(), pod.metadata().deletionTimestampText(), status.phaseText(),
+        status.podIP(), status.podIPs().json(), Pods.isReady(pod), spec.nodeName(), spec.hostname(), spec.subdomain());
   }
 }

@@ -1,15 +1,16 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,19 +26,18 @@ public final class EndpointSliceController implements Controller {
   /** What is waited for comes by itself; this is for when it does not. */
   private static final Duration UNHEARD = Duration.ofSeconds(1);
 
-  private final Indexer services;
-  private final Indexer pods;
-  private final Indexer nodes;
+  private final Lister<Service> services;
+  private final Lister<Pod> pods;
+  private final Lister<Node> nodes;
   private final ServiceHints hints;
   private final SliceWriter slices;
 
   public EndpointSliceController(ControllerContext context) {
-    this.services = context.informers().of(ResourceTypes.SERVICES);
-    this.pods = context.informers().of(ResourceTypes.PODS);
-    this.nodes = context.informers().of(ResourceTypes.NODES);
+    this.services = context.informers().of(Service.TYPE);
+    this.pods = context.informers().of(Pod.TYPE);
+    this.nodes = context.informers().of(Node.TYPE);
     this.hints = new ServiceHints(nodes::all, context.events());
-    this.slices = new SliceWriter(context.client(), context.informers().of(ResourceTypes.ENDPOINT_SLICES),
-        context.clock(), NAME);
+    this.slices = new SliceWriter(context.client(), context.informers().of(EndpointSlice.TYPE), context.clock(), NAME);
   }
 
   @Override
@@ -47,11 +47,11 @@ public final class EndpointSliceController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.SERVICES);
-    sources.on(ResourceTypes.PODS, new PodListener(sources, services));
-    sources.on(ResourceTypes.ENDPOINT_SLICES, slice -> slices.isManaged(slice)
-        ? Stream.of(new ObjectKey(Metadata.namespace(slice), SliceWriter.serviceName(slice))) : Stream.empty());
-    sources.on(ResourceTypes.NODES, (before, after) -> {
+    sources.onEach(Service.TYPE);
+    sources.on(Pod.TYPE, new PodListener(sources, services));
+    sources.on(EndpointSlice.TYPE, slice -> slices.isManaged(slice)
+        ? Stream.of(new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice))) : Stream.empty());
+    sources.on(Node.TYPE, (before, after) -> {
       if (!before.map(SliceEndpoints::zone).equals(after.map(SliceEndpoints::zone))) {
         Stream.of(before, after).flatMap(Optional::stream).flatMap(this::servicesOn).distinct()
             .forEach(sources::wake);
@@ -62,8 +62,8 @@ public final class EndpointSliceController implements Controller {
     });
   }
 
-  private Stream<ObjectKey> servicesOn(ObjectNode node) {
-    return pods.onNode(Metadata.name(node)).stream().flatMap(pod -> Backends.servicesOf(pod, services));
+  private Stream<ObjectKey> servicesOn(Node node) {
+    return pods.onNode(node.name()).stream().flatMap(pod -> Backends.servicesOf(pod, services));
   }
 
   @Override
@@ -74,7 +74,7 @@ public final class EndpointSliceController implements Controller {
       slices.forget(key);
       return Outcome.SETTLED;
     }
-    if (!Backends.isSelecting(service.get()) || Metadata.isDeleting(service.get())) {
+    if (!Backends.isSelecting(service.get()) || service.get().isDeleting()) {
       return Outcome.SETTLED;
     }
     if (!slices.isUpToDate(key)) {
@@ -84,13 +84,13 @@ public final class EndpointSliceController implements Controller {
     return Outcome.SETTLED;
   }
 
-  private void write(ObjectKey key, ObjectNode service) {
+  private void write(ObjectKey key, Service service) {
     var form = SliceForm.of(service, NAME, Backends.isHeadless(service));
     var selected = Backends.selected(service, pods).stream().filter(pod -> hasNode(service, pod)).toList();
     var existing = slices.of(key);
     var families = Family.of(service);
     for (var family : Family.values()) {
-      var own = existing.stream().filter(slice -> slice.path("addressType").asText().equals(family.text())).toList();
+      var own = existing.stream().filter(slice -> slice.addressType() == family.addressType()).toList();
       if (!families.contains(family)) {
         slices.write(key, new Writes(List.of(), List.of(), own));
         continue;
@@ -103,16 +103,15 @@ public final class EndpointSliceController implements Controller {
   }
 
   /** A pod of a deleted node is not available, although it may take a while until its object is deleted. */
-  private boolean hasNode(ObjectNode service, ObjectNode pod) {
-    return Backends.publishesUnready(service)
-        || nodes.get(ObjectKey.of(pod.path("spec").path("nodeName").asText(""))).isPresent();
+  private boolean hasNode(Service service, Pod pod) {
+    return Backends.publishesUnready(service) || nodes.get(ObjectKey.of(pod.spec().nodeName())).isPresent();
   }
 
   private String zone(String node) {
     return nodes.get(ObjectKey.of(node)).map(SliceEndpoints::zone).orElse("");
   }
 
-  private static Writes dated(Writes writes, ObjectNode service, List<ObjectNode> pods) {
+  private static Writes dated(Writes writes, Service service, List<Pod> pods) {
     Stream.concat(writes.creates().stream(), writes.updates().stream())
         .forEach(slice -> TriggerTime.write(slice, service, pods));
     return writes;

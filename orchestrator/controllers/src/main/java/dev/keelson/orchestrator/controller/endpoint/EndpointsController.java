@@ -1,21 +1,18 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsPlan.Subsets;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.stream.Stream;
 
 /** Maintains the Endpoints of services with a selector. */
@@ -25,15 +22,15 @@ public final class EndpointsController implements Controller {
   private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 
   private final ApiClient client;
-  private final Indexer services;
-  private final Indexer pods;
-  private final Indexer endpoints;
+  private final Lister<Service> services;
+  private final Lister<Pod> pods;
+  private final Lister<Endpoints> endpoints;
 
   public EndpointsController(ControllerContext context) {
     this.client = context.client();
-    this.services = context.informers().of(ResourceTypes.SERVICES);
-    this.pods = context.informers().of(ResourceTypes.PODS);
-    this.endpoints = context.informers().of(ResourceTypes.ENDPOINTS);
+    this.services = context.informers().of(Service.TYPE);
+    this.pods = context.informers().of(Pod.TYPE);
+    this.endpoints = context.informers().of(Endpoints.TYPE);
   }
 
   @Override
@@ -43,12 +40,12 @@ public final class EndpointsController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.SERVICES);
+    sources.onEach(Service.TYPE);
     // Endpoints without a service belong to somebody else, unless their service was deleted while this controller was
     // not running.
-    sources.on(ResourceTypes.ENDPOINTS, object -> Stream.of(ObjectKey.of(object))
+    sources.on(Endpoints.TYPE, object -> Stream.of(ObjectKey.of(object))
         .filter(key -> services.get(key).isPresent() || TriggerTime.isOn(object)));
-    sources.on(ResourceTypes.PODS, new PodListener(sources, services));
+    sources.on(Pod.TYPE, new PodListener(sources, services));
   }
 
   @Override
@@ -63,58 +60,46 @@ public final class EndpointsController implements Controller {
   }
 
   private void delete(ObjectKey key) {
-    client.deleteIfThere(ResourceTypes.ENDPOINTS, key, Deletion.background());
+    client.deleteIfThere(Endpoints.TYPE, key, Deletion.background());
   }
 
-  private void write(ObjectKey key, ObjectNode service) {
+  private void write(ObjectKey key, Service service) {
     var selected = Backends.selected(service, pods);
     var current = endpoints.get(key);
-    var desired = desired(current.map(ObjectNode::deepCopy).orElseGet(JsonNodeFactory.instance::objectNode), service,
-        EndpointsPlan.subsets(service, selected));
-    if (current.isPresent() && Trees.same(desired, current.get())) {
+    var desired = desired(current.orElse(Endpoints.ABSENT).copy(), service, EndpointsPlan.subsets(service, selected));
+    if (current.isPresent() && desired.sameAs(current.get())) {
       return;
     }
     TriggerTime.write(desired, service, selected);
     if (current.isPresent()) {
-      client.update(ResourceTypes.ENDPOINTS, desired);
+      client.update(Endpoints.TYPE, desired);
     } else {
       create(key, desired);
     }
   }
 
-  private static ObjectNode desired(ObjectNode endpoints, ObjectNode service, Subsets subsets) {
-    var metadata = Metadata.of(endpoints).put("name", Metadata.name(service))
-        .put("namespace", Metadata.namespace(service));
-    var labels = JsonNodeFactory.instance.objectNode();
-    service.path("metadata").path("labels").properties().forEach(each -> labels.set(each.getKey(), each.getValue()));
+  private static Endpoints desired(Endpoints endpoints, Service service, Subsets subsets) {
+    var metadata = endpoints.editMetadata().setName(service.name()).setNamespace(service.namespace());
+    var labels = metadata.setLabels(service.metadata().labels()).editLabels();
     if (Backends.isHeadless(service)) {
       labels.put(HEADLESS, "");
     } else {
       labels.remove(HEADLESS);
     }
     labels.put(MANAGED_BY, "endpoint-controller");
-    put(metadata, "labels", labels);
-    put(endpoints, "subsets", subsets.tree());
+    endpoints.setSubsets(subsets.items()).omitEmpty();
     if (subsets.truncated()) {
-      metadata.withObjectProperty("annotations").put(OVER_CAPACITY, "truncated");
-    } else if (metadata.path("annotations") instanceof ObjectNode annotations) {
-      annotations.remove(OVER_CAPACITY);
+      metadata.editAnnotations().put(OVER_CAPACITY, "truncated");
+    } else {
+      metadata.annotations().remove(OVER_CAPACITY);
     }
     return endpoints;
   }
 
-  private static void put(ObjectNode object, String field, JsonNode value) {
-    if (value.isEmpty()) {
-      object.remove(field);
-    } else {
-      object.set(field, value);
-    }
-  }
-
   /** In a namespace that is going nothing new is made, and nothing is missed. */
-  private void create(ObjectKey key, ObjectNode desired) {
+  private void create(ObjectKey key, Endpoints desired) {
     try {
-      client.create(ResourceTypes.ENDPOINTS, key.namespace(), desired);
+      client.create(Endpoints.TYPE, key.namespace(), desired);
     } catch (Refusal refusal) {
       if (!refusal.isNamespaceTerminating()) {
         throw refusal;

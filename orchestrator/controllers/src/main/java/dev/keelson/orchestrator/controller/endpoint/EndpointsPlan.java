@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
+import dev.keelson.orchestrator.types.core.v1.EndpointPort;
+import dev.keelson.orchestrator.types.core.v1.EndpointSubset;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ final class EndpointsPlan {
    *
    * @param truncated whether there are more addresses than Endpoints may have
    */
-  record Subsets(ArrayNode tree, boolean truncated) {}
+  record Subsets(List<EndpointSubset> items, boolean truncated) {}
 
   private record Address(String ip, String uid, boolean ready) implements Comparable<Address> {
     @Override
@@ -41,76 +41,69 @@ final class EndpointsPlan {
 
   private EndpointsPlan() {}
 
-  static Subsets subsets(ObjectNode service, List<ObjectNode> pods) {
+  static Subsets subsets(Service service, List<Pod> pods) {
     boolean unready = Backends.publishesUnready(service);
     var family = Family.of(service).getFirst();
     var byPort = new TreeMap<PortNumber, NavigableSet<Address>>();
-    var trees = new LinkedHashMap<Address, ObjectNode>();
+    var entries = new LinkedHashMap<Address, EndpointAddress>();
     for (var pod : pods) {
       var ip = Backends.isServing(pod, unready) ? family.address(pod).orElse("") : "";
       if (!ip.isEmpty()) {
-        var address = new Address(ip, Metadata.uid(pod), unready || Pods.isReady(pod));
-        trees.put(address, address(ip, pod, service));
+        var address = new Address(ip, pod.uid(), unready || Pods.isReady(pod));
+        entries.put(address, address(ip, pod, service));
         ports(service, pod).forEach(port -> byPort.computeIfAbsent(port, _ -> new TreeSet<>()).add(address));
       }
     }
     var byAddresses = new LinkedHashMap<NavigableSet<Address>, List<PortNumber>>();
     byPort.forEach((port, addresses) -> byAddresses.computeIfAbsent(addresses, _ -> new ArrayList<>()).add(port));
-    return new Subsets(tree(byAddresses, trees), count(byAddresses.keySet()) > ADDRESSES_MAX);
+    return new Subsets(limited(byAddresses, entries), count(byAddresses.keySet()) > ADDRESSES_MAX);
   }
 
-  private static List<PortNumber> ports(JsonNode service, JsonNode pod) {
-    boolean portless = service.path("spec").path("ports").isEmpty() && Backends.isHeadless(service);
+  private static List<PortNumber> ports(Service service, Pod pod) {
+    boolean portless = service.spec().ports().isEmpty() && Backends.isHeadless(service);
     return portless ? List.of(NO_PORT) : PortNumber.of(service, pod);
   }
 
-  private static ObjectNode address(String ip, JsonNode pod, JsonNode service) {
-    var tree = JsonNodeFactory.instance.objectNode();
-    var hostname = Backends.hostname(pod, service);
-    if (!hostname.isEmpty()) {
-      tree.put("hostname", hostname);
+  private static EndpointAddress address(String ip, Pod pod, Service service) {
+    var address = EndpointAddress.empty().setHostname(Backends.hostname(pod, service)).setIp(ip).omitEmpty();
+    if (!pod.spec().nodeName().isEmpty()) {
+      address.setNodeName(pod.spec().nodeName());
     }
-    tree.put("ip", ip);
-    var node = pod.path("spec").path("nodeName").asText("");
-    if (!node.isEmpty()) {
-      tree.put("nodeName", node);
-    }
-    tree.set("targetRef", Backends.reference(pod));
-    return tree;
+    return address.setTargetRef(Backends.reference(pod));
   }
 
   private static int count(Collection<NavigableSet<Address>> sets) {
     return sets.stream().mapToInt(NavigableSet::size).sum();
   }
 
-  private static ArrayNode tree(
-      Map<NavigableSet<Address>, List<PortNumber>> subsets, Map<Address, ObjectNode> addresses) {
-    var array = JsonNodeFactory.instance.arrayNode();
+  private static List<EndpointSubset> limited(
+      Map<NavigableSet<Address>, List<PortNumber>> subsets, Map<Address, EndpointAddress> addresses) {
+    var items = new ArrayList<EndpointSubset>();
     int ready = subsets.keySet().stream().mapToInt(set -> (int) set.stream().filter(Address::ready).count()).sum();
     // Those that are not ready get what the ready ones leave.
     int allowed = ADDRESSES_MAX;
     int roomForUnready = Math.max(0, ADDRESSES_MAX - ready);
     for (var subset : subsets.entrySet()) {
-      var tree = JsonNodeFactory.instance.objectNode();
-      allowed -= put(tree, "addresses", subset.getKey().stream().filter(Address::ready).limit(allowed)
-          .map(addresses::get).toList());
-      roomForUnready -= put(tree, "notReadyAddresses", subset.getKey().stream()
-          .filter(address -> !address.ready()).limit(roomForUnready).map(addresses::get).toList());
+      var item = EndpointSubset.empty()
+          .setAddresses(subset.getKey().stream().filter(Address::ready).limit(allowed)
+              .map(addresses::get).map(EndpointAddress::copy).toList())
+          .setNotReadyAddresses(subset.getKey().stream().filter(address -> !address.ready()).limit(roomForUnready)
+              .map(addresses::get).map(EndpointAddress::copy).toList())
+          .omitEmpty();
+      allowed -= item.addresses().size();
+      roomForUnready -= item.notReadyAddresses().size();
       if (!subset.getValue().contains(NO_PORT)) {
-        tree.set("ports", PortNumber.tree(subset.getValue(), false));
+        item.setPorts(subset.getValue().stream().map(EndpointsPlan::port).toList());
       }
-      if (tree.has("addresses") || tree.has("notReadyAddresses")) {
-        array.add(tree);
+      if (item.hasAddresses() || item.hasNotReadyAddresses()) {
+        items.add(item);
       }
     }
-    return array;
+    return items;
   }
 
-  private static int put(ObjectNode tree, String field, List<ObjectNode> addresses) {
-    if (!addresses.isEmpty()) {
-      var array = tree.putArray(field);
-      addresses.forEach(address -> array.add(address.deepCopy()));
-    }
-    return addresses.size();
+  private static EndpointPort port(PortNumber from) {
+    var port = EndpointPort.empty().setName(from.name()).setPort(from.number()).setProtocolText(from.protocol());
+    return (from.appProtocol().isEmpty() ? port : port.setAppProtocol(from.appProtocol())).omitEmpty();
   }
 }

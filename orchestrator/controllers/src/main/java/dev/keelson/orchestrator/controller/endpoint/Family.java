@@ -1,24 +1,19 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.IPFamily;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.AddressType;
 import dev.keelson.orchestrator.value.IpForms;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The address types, with their names in slices and services. */
+/** The IP families, as pods, services and slices have them. */
 enum Family {
-  IPV4("IPv4"),
-  IPV6("IPv6");
+  IPV4, IPV6;
 
-  private final String text;
-
-  Family(String text) {
-    this.text = text;
-  }
-
-  String text() {
-    return text;
+  AddressType addressType() {
+    return this == IPV4 ? AddressType.IPV4 : AddressType.IPV6;
   }
 
   static Family of(String address) {
@@ -26,23 +21,21 @@ enum Family {
   }
 
   /** Those that the service has, its first one first. */
-  static List<Family> of(JsonNode service) {
-    var families = new ArrayList<Family>();
-    service.path("spec").path("ipFamilies").forEach(each ->
-        families.add(each.asText().equals(IPV6.text) ? IPV6 : IPV4));
+  static List<Family> of(Service service) {
+    var families = service.spec().ipFamilies().stream().map(each -> each == IPFamily.IPV6 ? IPV6 : IPV4).toList();
     return families.isEmpty() ? List.of(IPV4) : families;
   }
 
   /** The pod's address of this kind, in the canonical form that EndpointSlices require. */
-  Optional<String> address(JsonNode pod) {
-    var status = pod.path("status");
-    for (var each : status.path("podIPs")) {
-      var address = each.path("ip").asText("");
+  Optional<String> address(Pod pod) {
+    var status = pod.status();
+    for (var each : status.podIPs()) {
+      var address = each.ip();
       if (!address.isEmpty() && of(address) == this) {
         return Optional.of(IpForms.canonical(address));
       }
     }
-    var only = status.path("podIP").asText("");
+    var only = status.podIP();
     return only.isEmpty() || of(only) != this ? Optional.empty() : Optional.of(IpForms.canonical(only));
   }
 }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
 import dev.keelson.orchestrator.value.IpForms;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,21 +22,19 @@ final class MirrorPlan {
   private MirrorPlan() {}
 
   /** Not those of leader elections, nor those whose authors write slices themselves. */
-  static boolean isMirrored(JsonNode endpoints) {
-    var metadata = endpoints.path("metadata");
-    return !metadata.path("labels").path(SKIP).asText("").equals("true")
-        && !metadata.path("annotations").has(LEADER);
+  static boolean isMirrored(Endpoints endpoints) {
+    return !endpoints.label(SKIP).equals("true") && !endpoints.metadata().annotations().containsKey(LEADER);
   }
 
-  static Map<NavigableSet<PortNumber>, List<ObjectNode>> endpoints(JsonNode endpoints, Family family) {
-    var all = new LinkedHashMap<NavigableSet<PortNumber>, List<ObjectNode>>();
-    for (var subset : endpoints.path("subsets")) {
+  static Map<NavigableSet<PortNumber>, List<Endpoint>> endpoints(Endpoints endpoints, Family family) {
+    var all = new LinkedHashMap<NavigableSet<PortNumber>, List<Endpoint>>();
+    for (var subset : endpoints.subsets()) {
       var ports = new TreeSet<PortNumber>();
-      subset.path("ports").forEach(port -> ports.add(new PortNumber(port.path("name").asText(""),
-          port.path("port").asInt(), port.path("protocol").asText("TCP"), port.path("appProtocol").asText(""))));
-      var found = new ArrayList<ObjectNode>();
-      subset.path("addresses").forEach(address -> add(found, address, family, true));
-      subset.path("notReadyAddresses").forEach(address -> add(found, address, family, false));
+      subset.ports().forEach(port -> ports.add(new PortNumber(port.name(),
+          port.port(), PortNumber.orTcp(port.protocolText()), port.appProtocol().orElse(""))));
+      var found = new ArrayList<Endpoint>();
+      subset.addresses().forEach(address -> add(found, address, family, true));
+      subset.notReadyAddresses().forEach(address -> add(found, address, family, false));
       if (!found.isEmpty()) {
         all.computeIfAbsent(ports, _ -> new ArrayList<>()).addAll(found);
       }
@@ -44,18 +42,20 @@ final class MirrorPlan {
     return all;
   }
 
-  private static void add(List<ObjectNode> into, JsonNode address, Family family, boolean ready) {
-    var ip = IpForms.canonical(address.path("ip").asText(""));
+  private static void add(List<Endpoint> into, EndpointAddress address, Family family, boolean ready) {
+    var ip = IpForms.canonical(address.ip());
     if (Family.of(ip) != family || into.size() >= ADDRESSES_PER_SUBSET_MAX) {
       return;
     }
-    var endpoint = JsonNodeFactory.instance.objectNode();
-    endpoint.putArray("addresses").add(ip);
-    endpoint.putObject("conditions").put("ready", ready);
-    for (var field : List.of("hostname", "nodeName", "targetRef")) {
-      if (address.has(field)) {
-        endpoint.set(field, address.path(field).deepCopy());
-      }
+    var endpoint = Endpoint.empty();
+    endpoint.editAddresses().add(ip);
+    endpoint.editConditions().setReady(ready);
+    if (address.hasHostname()) {
+      endpoint.setHostname(address.hostname());
+    }
+    address.nodeName().ifPresent(endpoint::setNodeName);
+    if (address.hasTargetRef()) {
+      endpoint.setTargetRef(address.targetRef().copy());
     }
     into.add(endpoint);
   }

@@ -1,15 +1,15 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,15 +20,14 @@ public final class MirroringController implements Controller {
   private static final int ENDPOINTS_PER_SLICE_MAX = 1_000;
   private static final Duration UNHEARD = Duration.ofSeconds(1);
 
-  private final Indexer services;
-  private final Indexer endpoints;
+  private final Lister<Service> services;
+  private final Lister<Endpoints> endpoints;
   private final SliceWriter slices;
 
   public MirroringController(ControllerContext context) {
-    this.services = context.informers().of(ResourceTypes.SERVICES);
-    this.endpoints = context.informers().of(ResourceTypes.ENDPOINTS);
-    this.slices = new SliceWriter(context.client(), context.informers().of(ResourceTypes.ENDPOINT_SLICES),
-        context.clock(), NAME);
+    this.services = context.informers().of(Service.TYPE);
+    this.endpoints = context.informers().of(Endpoints.TYPE);
+    this.slices = new SliceWriter(context.client(), context.informers().of(EndpointSlice.TYPE), context.clock(), NAME);
   }
 
   @Override
@@ -38,10 +37,10 @@ public final class MirroringController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.ENDPOINTS);
-    sources.onEach(ResourceTypes.SERVICES);
-    sources.on(ResourceTypes.ENDPOINT_SLICES, slice -> slices.isManaged(slice)
-        ? Stream.of(new ObjectKey(Metadata.namespace(slice), SliceWriter.serviceName(slice))) : Stream.empty());
+    sources.onEach(Endpoints.TYPE);
+    sources.onEach(Service.TYPE);
+    sources.on(EndpointSlice.TYPE, slice -> slices.isManaged(slice)
+        ? Stream.of(new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice))) : Stream.empty());
   }
 
   @Override
@@ -51,7 +50,7 @@ public final class MirroringController implements Controller {
     }
     var existing = slices.of(key);
     var source = endpoints.get(key).filter(MirrorPlan::isMirrored)
-        .filter(_ -> services.get(key).filter(service -> service.path("spec").path("selector").isEmpty()).isPresent());
+        .filter(_ -> services.get(key).filter(service -> service.spec().selector().isEmpty()).isPresent());
     if (source.isEmpty()) {
       slices.write(key, new Writes(List.of(), List.of(), existing));
       slices.forget(key);
@@ -64,8 +63,8 @@ public final class MirroringController implements Controller {
     return Outcome.SETTLED;
   }
 
-  private static Writes writes(SliceForm form, Family family, ObjectNode source, List<ObjectNode> existing) {
-    var own = existing.stream().filter(slice -> slice.path("addressType").asText().equals(family.text())).toList();
+  private static Writes writes(SliceForm form, Family family, Endpoints source, List<EndpointSlice> existing) {
+    var own = existing.stream().filter(slice -> slice.addressType() == family.addressType()).toList();
     var desired = MirrorPlan.endpoints(source, family);
     return desired.isEmpty() ? new Writes(List.of(), List.of(), own)
         : SlicePlan.of(form, family, ENDPOINTS_PER_SLICE_MAX, desired, own);

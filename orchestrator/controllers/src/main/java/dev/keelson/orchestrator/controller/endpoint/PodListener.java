@@ -1,28 +1,29 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.client.informer.ObjectListener;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Adds the services of a pod to the queue when a relevant part of the pod has changed. */
-final class PodListener implements Listener {
+final class PodListener implements ObjectListener<Pod> {
   /** Pods change in bursts; after this delay, all changes of a burst are written at once. */
   private static final Duration GATHERING = Duration.ofMillis(100);
 
   private final Sources sources;
-  private final Indexer services;
+  private final Lister<Service> services;
 
-  PodListener(Sources sources, Indexer services) {
+  PodListener(Sources sources, Lister<Service> services) {
     this.sources = sources;
     this.services = services;
   }
 
   @Override
-  public void changed(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  public void changed(Optional<Pod> before, Optional<Pod> after) {
     if (before.map(Backends::traits).equals(after.map(Backends::traits))) {
       return;
     }

@@ -1,10 +1,13 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointPort;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
@@ -17,48 +20,41 @@ import java.util.stream.Stream;
  */
 record PortNumber(String name, int number, String protocol, String appProtocol) implements Comparable<PortNumber> {
   /** The service's ports as this pod has them: names may mean other numbers in other pods, and are unknown to some. */
-  static List<PortNumber> of(JsonNode service, JsonNode pod) {
+  static List<PortNumber> of(Service service, Pod pod) {
     var ports = new ArrayList<PortNumber>();
-    for (var port : service.path("spec").path("ports")) {
-      var protocol = port.path("protocol").asText("TCP");
+    for (var port : service.spec().ports()) {
+      var protocol = orTcp(port.protocolText());
       target(port, protocol, pod).ifPresent(number -> ports.add(new PortNumber(
-          port.path("name").asText(""), number, protocol, port.path("appProtocol").asText(""))));
+          port.name(), number, protocol, port.appProtocol().orElse(""))));
     }
     return ports;
   }
 
-  private static OptionalInt target(JsonNode port, String protocol, JsonNode pod) {
-    var target = port.path("targetPort");
-    if (!target.isTextual()) {
-      return OptionalInt.of(target.asInt(0) == 0 ? port.path("port").asInt() : target.asInt());
+  private static OptionalInt target(ServicePort port, String protocol, Pod pod) {
+    var target = port.targetPort();
+    if (!target.isText()) {
+      return OptionalInt.of(target.intValue() == 0 ? port.port() : target.intValue());
     }
-    return containers(pod).flatMap(container -> container.path("ports").valueStream())
-        .filter(each -> each.path("name").asText().equals(target.asText())
-            && each.path("protocol").asText("TCP").equals(protocol))
-        .mapToInt(each -> each.path("containerPort").asInt()).findFirst();
+    return containers(pod).flatMap(container -> container.ports().stream())
+        .filter(each -> each.name().equals(target.toString())
+            && orTcp(each.protocolText()).equals(protocol))
+        .mapToInt(ContainerPort::containerPort).findFirst();
   }
 
   /** Those that run as long as the pod does. */
-  private static Stream<JsonNode> containers(JsonNode pod) {
-    var spec = pod.path("spec");
-    return Stream.concat(spec.path("containers").valueStream(), spec.path("initContainers").valueStream()
-        .filter(container -> container.path("restartPolicy").asText().equals("Always")));
+  private static Stream<Container> containers(Pod pod) {
+    var spec = pod.spec();
+    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar));
   }
 
-  /** As both Endpoints and EndpointSlices write them, except that these write empty names too. */
-  static ArrayNode tree(Collection<PortNumber> ports, boolean withEmptyNames) {
-    var array = JsonNodeFactory.instance.arrayNode();
-    for (var port : ports) {
-      var tree = array.addObject();
-      if (withEmptyNames || !port.name.isEmpty()) {
-        tree.put("name", port.name);
-      }
-      tree.put("port", port.number).put("protocol", port.protocol);
-      if (!port.appProtocol.isEmpty()) {
-        tree.put("appProtocol", port.appProtocol);
-      }
-    }
-    return array;
+  static String orTcp(String protocol) {
+    return protocol.isEmpty() ? "TCP" : protocol;
+  }
+
+  /** Unlike Endpoints, slices have empty names too. */
+  EndpointPort inSlice() {
+    var port = EndpointPort.empty().setName(name).setPort(number).setProtocolText(protocol);
+    return appProtocol.isEmpty() ? port : port.setAppProtocol(appProtocol);
   }
 
   @Override

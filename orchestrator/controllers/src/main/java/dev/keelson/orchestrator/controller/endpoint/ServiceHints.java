@@ -1,9 +1,12 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.discovery.v1.ForNode;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,19 +15,19 @@ import java.util.function.Supplier;
 final class ServiceHints {
   private static final Set<String> CLOSE = Set.of("PreferClose", "PreferSameZone", "PreferSameNode");
 
-  private final Supplier<List<ObjectNode>> nodes;
+  private final Supplier<List<Node>> nodes;
   private final EventRecorder events;
 
-  ServiceHints(Supplier<List<ObjectNode>> nodes, EventRecorder events) {
+  ServiceHints(Supplier<List<Node>> nodes, EventRecorder events) {
     this.nodes = nodes;
     this.events = events;
   }
 
   /** Whether the service leaves the choice to us, by what the zones have. The older annotation wins. */
-  static boolean isAutomatic(JsonNode service) {
-    var annotations = service.path("metadata").path("annotations");
-    return annotations.path("service.kubernetes.io/topology-aware-hints")
-        .asText(annotations.path("service.kubernetes.io/topology-mode").asText("")).matches("[Aa]uto");
+  static boolean isAutomatic(Service service) {
+    var annotations = service.metadata().annotations();
+    return annotations.find("service.kubernetes.io/topology-aware-hints")
+        .orElse(annotations.getOrZero("service.kubernetes.io/topology-mode")).matches("[Aa]uto");
   }
 
   /**
@@ -33,33 +36,28 @@ final class ServiceHints {
    * @param endpoints all of the service in one family
    * @param existing the family's slices as they are
    */
-  void put(ObjectNode service, Family family, List<ObjectNode> endpoints, List<ObjectNode> existing) {
-    var ready = endpoints.stream().filter(each -> each.path("conditions").path("ready").asBoolean(false)).toList();
-    var distribution = service.path("spec").path("trafficDistribution").asText("");
+  void put(Service service, Family family, List<Endpoint> endpoints, List<EndpointSlice> existing) {
+    var ready = endpoints.stream().filter(each -> each.conditions().ready().orElse(false)).toList();
+    var distribution = service.spec().trafficDistribution().orElse("");
     if (isAutomatic(service)) {
       var problem = ZoneHints.put(ready, ZoneShares.of(nodes.get()));
-      recordEvent(service, ", addressType: " + family.text(), problem.orElse(""), isHinted(existing));
+      recordEvent(service, ", addressType: " + family.addressType(), problem.orElse(""), isHinted(existing));
     } else if (CLOSE.contains(distribution)) {
       ready.forEach(endpoint -> {
-        put(endpoint, "forZones", "zone");
+        endpoint.zone().ifPresent(zone -> ZoneHints.assign(endpoint, zone));
         if (distribution.equals("PreferSameNode")) {
-          put(endpoint, "forNodes", "nodeName");
+          endpoint.nodeName()
+              .ifPresent(node -> endpoint.editHints().setForNodes(List.of(ForNode.empty().setName(node))));
         }
       });
     }
   }
 
-  private static void put(ObjectNode endpoint, String whom, String place) {
-    if (endpoint.has(place)) {
-      ZoneHints.put(endpoint, whom, endpoint.path(place).asText());
-    }
+  private static boolean isHinted(List<EndpointSlice> slices) {
+    return slices.stream().flatMap(slice -> slice.endpoints().stream()).anyMatch(Endpoint::hasHints);
   }
 
-  private static boolean isHinted(List<ObjectNode> slices) {
-    return slices.stream().flatMap(slice -> slice.path("endpoints").valueStream()).anyMatch(each -> each.has("hints"));
-  }
-
-  private void recordEvent(ObjectNode service, String family, String problem, boolean before) {
+  private void recordEvent(Service service, String family, String problem, boolean before) {
     if (!problem.isEmpty()) {
       events.record(service, EventType.WARNING, "TopologyAwareHintsDisabled", problem + family);
     } else if (!before) {

@@ -1,16 +1,17 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Computes the endpoints of a service for its slices. */
@@ -24,9 +25,9 @@ final class SliceEndpoints {
    *
    * @param zones of nodes by name; empty for nodes without one
    */
-  static Map<NavigableSet<PortNumber>, List<ObjectNode>> of(
-      ObjectNode service, List<ObjectNode> pods, Family family, Function<String, String> zones) {
-    var all = new LinkedHashMap<NavigableSet<PortNumber>, List<ObjectNode>>();
+  static Map<NavigableSet<PortNumber>, List<Endpoint>> of(
+      Service service, List<Pod> pods, Family family, Function<String, String> zones) {
+    var all = new LinkedHashMap<NavigableSet<PortNumber>, List<Endpoint>>();
     for (var pod : pods) {
       if (Backends.isServing(pod, true)) {
         var ports = new TreeSet<>(PortNumber.of(service, pod));
@@ -37,30 +38,30 @@ final class SliceEndpoints {
     return all;
   }
 
-  static String zone(JsonNode node) {
-    return node.path("metadata").path("labels").path(ZONE).asText("");
+  static String zone(Node node) {
+    return node.label(ZONE);
   }
 
-  private static ObjectNode endpoint(
-      JsonNode service, JsonNode pod, String address, Function<String, String> zones) {
-    var endpoint = JsonNodeFactory.instance.objectNode();
-    endpoint.putArray("addresses").add(address);
+  private static Endpoint endpoint(
+      Service service, Pod pod, String address, Function<String, String> zones) {
+    var endpoint = Endpoint.empty();
+    endpoint.editAddresses().add(address);
     boolean serving = Pods.isReady(pod);
-    boolean terminating = Metadata.isDeleting(pod);
-    endpoint.putObject("conditions")
-        .put("ready", Backends.publishesUnready(service) || (serving && !terminating))
-        .put("serving", serving).put("terminating", terminating);
-    put(endpoint, "hostname", Backends.hostname(pod, service));
-    var node = Pods.nodeName(pod);
-    put(endpoint, "nodeName", node);
-    endpoint.set("targetRef", Backends.reference(pod));
-    put(endpoint, "zone", node.isEmpty() ? "" : zones.apply(node));
+    boolean terminating = pod.isDeleting();
+    endpoint.editConditions()
+        .setReady(Backends.publishesUnready(service) || (serving && !terminating))
+        .setServing(serving).setTerminating(terminating);
+    unlessEmpty(endpoint::setHostname, Backends.hostname(pod, service));
+    var node = pod.spec().nodeName();
+    unlessEmpty(endpoint::setNodeName, node);
+    endpoint.setTargetRef(Backends.reference(pod));
+    unlessEmpty(endpoint::setZone, node.isEmpty() ? "" : zones.apply(node));
     return endpoint;
   }
 
-  private static void put(ObjectNode object, String field, String value) {
+  private static void unlessEmpty(Consumer<String> setter, String value) {
     if (!value.isEmpty()) {
-      object.put(field, value);
+      setter.accept(value);
     }
   }
 }

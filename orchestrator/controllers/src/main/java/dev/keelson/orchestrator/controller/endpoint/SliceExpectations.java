@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,16 +19,16 @@ final class SliceExpectations {
 
   private record Echo(long version, Instant since) {}
 
-  private final Indexer slices;
+  private final Lister<EndpointSlice> slices;
   private final InstantSource clock;
   private final Map<ObjectKey, Map<ObjectKey, Echo>> byOwner = new ConcurrentHashMap<>();
 
-  SliceExpectations(Indexer slices, InstantSource clock) {
+  SliceExpectations(Lister<EndpointSlice> slices, InstantSource clock) {
     this.slices = slices;
     this.clock = clock;
   }
 
-  void await(ObjectKey owner, ObjectNode written) {
+  void await(ObjectKey owner, EndpointSlice written) {
     byOwner.computeIfAbsent(owner, _ -> new ConcurrentHashMap<>())
         .put(ObjectKey.of(written), new Echo(version(written), clock.instant()));
   }
@@ -59,7 +58,7 @@ final class SliceExpectations {
   }
 
   /** The store's revision: the same store wrote both. */
-  private static long version(ObjectNode slice) {
-    return Long.parseLong(Metadata.resourceVersion(slice));
+  private static long version(EndpointSlice slice) {
+    return Long.parseLong(slice.metadata().resourceVersion());
   }
 }

@@ -1,11 +1,12 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,19 +15,20 @@ import java.util.Set;
  * @param owner a Service, or the Endpoints that are mirrored
  * @param labels of every slice
  */
-record SliceForm(ObjectNode owner, ObjectNode labels) {
+record SliceForm(ApiObject owner, Map<String, String> labels) {
   static final String SERVICE_NAME = "kubernetes.io/service-name";
   static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
   static final String HEADLESS = "service.kubernetes.io/headless";
   private static final Set<String> OWN = Set.of(SERVICE_NAME, MANAGED_BY, HEADLESS);
 
   /** With the labels of the object that the slices are made from. */
-  static SliceForm of(ObjectNode owner, String controller, boolean headless) {
-    var labels = JsonNodeFactory.instance.objectNode().put(MANAGED_BY, controller)
-        .put(SERVICE_NAME, Metadata.name(owner));
-    for (var label : owner.path("metadata").path("labels").properties()) {
+  static SliceForm of(ApiObject owner, String controller, boolean headless) {
+    var labels = new LinkedHashMap<String, String>();
+    labels.put(MANAGED_BY, controller);
+    labels.put(SERVICE_NAME, owner.name());
+    for (var label : owner.metadata().labels().entrySet()) {
       if (!OWN.contains(label.getKey())) {
-        labels.set(label.getKey(), label.getValue());
+        labels.put(label.getKey(), label.getValue());
       }
     }
     if (headless) {
@@ -36,23 +38,18 @@ record SliceForm(ObjectNode owner, ObjectNode labels) {
   }
 
   /** A new slice without endpoints; the server completes its name. */
-  ObjectNode slice(Family family, List<PortNumber> ports) {
-    var slice = JsonNodeFactory.instance.objectNode().put("apiVersion", "discovery.k8s.io/v1")
-        .put("kind", "EndpointSlice").put("addressType", family.text());
-    var metadata = slice.putObject("metadata").put("generateName", Metadata.name(owner) + "-")
-        .put("namespace", Metadata.namespace(owner));
-    metadata.set("labels", labels.deepCopy());
-    metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(owner));
-    slice.putArray("endpoints");
-    slice.set("ports", PortNumber.tree(ports, true));
-    return slice;
+  EndpointSlice slice(Family family, List<PortNumber> ports) {
+    return EndpointSlice.create().setAddressType(family.addressType())
+        .setMetadata(ObjectMeta.empty().setGenerateName(owner.name() + "-").setNamespace(owner.namespace())
+            .setLabels(labels).setOwnerReferences(List.of(OwnerReferences.controlledBy(owner))))
+        .setEndpoints(List.of()).setPorts(ports.stream().map(PortNumber::inSlice).toList());
   }
 
-  boolean owns(JsonNode slice) {
-    return OwnerReferences.controllerUid(slice).equals(Metadata.uid(owner));
+  boolean owns(EndpointSlice slice) {
+    return OwnerReferences.controllerUid(slice).equals(owner.uid());
   }
 
-  boolean hasLabels(JsonNode slice) {
-    return slice.path("metadata").path("labels").equals(labels);
+  boolean hasLabels(EndpointSlice slice) {
+    return slice.metadata().labels().equals(labels);
   }
 }

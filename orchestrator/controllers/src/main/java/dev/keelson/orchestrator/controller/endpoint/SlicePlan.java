@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,16 +23,16 @@ final class SlicePlan {
   private final SliceForm form;
   private final Family family;
   private final int endpointsMax;
-  private final List<ObjectNode> creates = new ArrayList<>();
-  private final List<ObjectNode> updates = new ArrayList<>();
-  private final List<ObjectNode> deletes = new ArrayList<>();
+  private final List<EndpointSlice> creates = new ArrayList<>();
+  private final List<EndpointSlice> updates = new ArrayList<>();
+  private final List<EndpointSlice> deletes = new ArrayList<>();
 
   /**
    * What is to be written.
    *
    * @param creates without names
    */
-  record Writes(List<ObjectNode> creates, List<ObjectNode> updates, List<ObjectNode> deletes) {
+  record Writes(List<EndpointSlice> creates, List<EndpointSlice> updates, List<EndpointSlice> deletes) {
     Writes {
       creates = List.copyOf(creates);
       updates = List.copyOf(updates);
@@ -54,10 +53,10 @@ final class SlicePlan {
    * @param existing slices of the family; those that another owner has left are deleted
    */
   static Writes of(SliceForm form, Family family, int endpointsMax,
-      Map<NavigableSet<PortNumber>, List<ObjectNode>> desired, Collection<ObjectNode> existing) {
+      Map<NavigableSet<PortNumber>, List<Endpoint>> desired, Collection<EndpointSlice> existing) {
     var plan = new SlicePlan(form, family, endpointsMax);
-    var byPorts = new HashMap<NavigableSet<PortNumber>, List<ObjectNode>>();
-    for (var slice : existing.stream().sorted(Comparator.comparing(Metadata::name)).toList()) {
+    var byPorts = new HashMap<NavigableSet<PortNumber>, List<EndpointSlice>>();
+    for (var slice : existing.stream().sorted(Comparator.comparing(EndpointSlice::name)).toList()) {
       if (form.owns(slice)) {
         byPorts.computeIfAbsent(ports(slice), _ -> new ArrayList<>()).add(slice);
       } else {
@@ -82,7 +81,7 @@ final class SlicePlan {
   private void hold() {
     var placeholder = form.slice(family, List.of());
     var there = deletes.stream().filter(slice -> form.owns(slice) && form.hasLabels(slice)
-        && slice.path("endpoints").isEmpty() && slice.path("ports").isEmpty()).findFirst();
+        && slice.endpoints().isEmpty() && slice.ports().isEmpty()).findFirst();
     there.ifPresentOrElse(deletes::remove, () -> creates.add(placeholder));
   }
 
@@ -94,24 +93,24 @@ final class SlicePlan {
       if (form.owns(old)) {
         going.remove();
         var slice = creates.removeLast();
-        var changed = old.deepCopy();
-        Metadata.of(changed).set("labels", form.labels().deepCopy());
-        changed.set("endpoints", slice.path("endpoints"));
-        changed.set("ports", slice.path("ports"));
+        var changed = old.copy();
+        changed.editMetadata().setLabels(form.labels());
+        changed.setEndpoints(slice.endpoints());
+        changed.setPorts(slice.ports());
         updates.add(changed);
       }
     }
   }
 
-  private void reconcile(NavigableSet<PortNumber> ports, List<ObjectNode> desired, List<ObjectNode> slices) {
-    SequencedMap<String, ObjectNode> missing = new LinkedHashMap<>();
+  private void reconcile(NavigableSet<PortNumber> ports, List<Endpoint> desired, List<EndpointSlice> slices) {
+    SequencedMap<String, Endpoint> missing = new LinkedHashMap<>();
     desired.forEach(endpoint -> missing.put(identity(endpoint), endpoint));
-    var changed = new ArrayList<ObjectNode>();
-    var unchanged = new ArrayList<ObjectNode>();
+    var changed = new ArrayList<EndpointSlice>();
+    var unchanged = new ArrayList<EndpointSlice>();
     for (var slice : slices) {
       var kept = kept(slice, missing);
-      boolean same = Trees.same(slice.path("endpoints"), kept.path("endpoints"));
-      if (!same && kept.path("endpoints").isEmpty()) {
+      boolean same = Trees.same(slice.endpoints().json(), kept.endpoints().json());
+      if (!same && kept.endpoints().isEmpty()) {
         deletes.add(slice);
       } else if (same && form.hasLabels(slice)) {
         unchanged.add(slice);
@@ -126,11 +125,11 @@ final class SlicePlan {
   }
 
   /** The slice with those of its endpoints that are still wanted, as they are now; they are missing no more. */
-  private ObjectNode kept(ObjectNode slice, Map<String, ObjectNode> missing) {
-    var kept = slice.deepCopy();
-    Metadata.of(kept).set("labels", form.labels().deepCopy());
-    var endpoints = kept.putArray("endpoints");
-    for (var endpoint : slice.path("endpoints")) {
+  private EndpointSlice kept(EndpointSlice slice, Map<String, Endpoint> missing) {
+    var kept = slice.copy();
+    kept.editMetadata().setLabels(form.labels());
+    var endpoints = kept.setEndpoints(List.of()).editEndpoints();
+    for (var endpoint : slice.endpoints()) {
       var wanted = missing.remove(identity(endpoint));
       if (wanted != null) {
         endpoints.add(wanted);
@@ -140,38 +139,39 @@ final class SlicePlan {
   }
 
   private void place(
-      NavigableSet<PortNumber> ports, SequencedMap<String, ObjectNode> missing, List<ObjectNode> unchanged) {
+      NavigableSet<PortNumber> ports, SequencedMap<String, Endpoint> missing, List<EndpointSlice> unchanged) {
     while (!missing.isEmpty()) {
       var roomy = unchanged.stream().filter(slice -> size(slice) + missing.size() <= endpointsMax)
           .max(Comparator.comparingInt(SlicePlan::size));
-      var slice = roomy.map(ObjectNode::deepCopy).orElseGet(() -> form.slice(family, List.copyOf(ports)));
+      var slice = roomy.map(EndpointSlice::copy).orElseGet(() -> form.slice(family, List.copyOf(ports)));
       fill(slice, missing);
       (roomy.isPresent() ? updates : creates).add(slice);
     }
   }
 
-  private void fill(ObjectNode slice, SequencedMap<String, ObjectNode> missing) {
-    var endpoints = slice.withArrayProperty("endpoints");
+  private void fill(EndpointSlice slice, SequencedMap<String, Endpoint> missing) {
+    var endpoints = slice.editEndpoints();
     while (!missing.isEmpty() && endpoints.size() < endpointsMax) {
       endpoints.add(missing.pollFirstEntry().getValue());
     }
   }
 
-  private static int size(JsonNode slice) {
-    return slice.path("endpoints").size();
+  private static int size(EndpointSlice slice) {
+    return slice.endpoints().size();
   }
 
   /** By what an endpoint is known to be the same; the rest of it may change. */
-  private static String identity(JsonNode endpoint) {
-    var reference = endpoint.path("targetRef");
-    return String.join("|", endpoint.path("addresses").path(0).asText(), endpoint.path("hostname").asText(""),
-        reference.path("namespace").asText(""), reference.path("name").asText(""));
+  private static String identity(Endpoint endpoint) {
+    var reference = endpoint.targetRef();
+    var addresses = endpoint.addresses();
+    return String.join("|", addresses.isEmpty() ? "" : addresses.getFirst(), endpoint.hostname().orElse(""),
+        reference.namespace(), reference.name());
   }
 
-  private static NavigableSet<PortNumber> ports(JsonNode slice) {
+  private static NavigableSet<PortNumber> ports(EndpointSlice slice) {
     var ports = new TreeSet<PortNumber>();
-    slice.path("ports").forEach(port -> ports.add(new PortNumber(port.path("name").asText(""),
-        port.path("port").asInt(-1), port.path("protocol").asText("TCP"), port.path("appProtocol").asText(""))));
+    slice.ports().forEach(port -> ports.add(new PortNumber(port.name().orElse(""),
+        port.port().orElse(-1), PortNumber.orTcp(port.protocolText()), port.appProtocol().orElse(""))));
     return ports;
   }
 }

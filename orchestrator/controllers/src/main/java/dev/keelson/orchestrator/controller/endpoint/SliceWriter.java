@@ -1,25 +1,23 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.InstantSource;
 import java.util.List;
 
 /** Reads and writes the slices of one controller. */
 final class SliceWriter {
   private final ApiClient client;
-  private final Indexer slices;
+  private final Lister<EndpointSlice> slices;
   private final SliceExpectations sliceExpectations;
   private final String controller;
 
-  SliceWriter(ApiClient client, Indexer slices, InstantSource clock, String controller) {
+  SliceWriter(ApiClient client, Lister<EndpointSlice> slices, InstantSource clock, String controller) {
     this.client = client;
     this.slices = slices;
     this.sliceExpectations = new SliceExpectations(slices, clock);
@@ -27,21 +25,17 @@ final class SliceWriter {
   }
 
   /** Those of a service; they may be old unless {@link #isUpToDate}. */
-  List<ObjectNode> of(ObjectKey service) {
+  List<EndpointSlice> of(ObjectKey service) {
     return slices.inNamespace(service.namespace()).stream()
         .filter(slice -> isManaged(slice) && serviceName(slice).equals(service.name())).toList();
   }
 
-  boolean isManaged(ObjectNode slice) {
-    return label(slice, SliceForm.MANAGED_BY).equals(controller);
+  boolean isManaged(EndpointSlice slice) {
+    return slice.label(SliceForm.MANAGED_BY).equals(controller);
   }
 
-  static String serviceName(ObjectNode slice) {
-    return label(slice, SliceForm.SERVICE_NAME);
-  }
-
-  private static String label(ObjectNode slice, String key) {
-    return slice.path("metadata").path("labels").path(key).asText("");
+  static String serviceName(EndpointSlice slice) {
+    return slice.label(SliceForm.SERVICE_NAME);
   }
 
   boolean isUpToDate(ObjectKey service) {
@@ -55,7 +49,7 @@ final class SliceWriter {
   void write(ObjectKey service, Writes writes) {
     for (var slice : writes.creates()) {
       try {
-        sliceExpectations.await(service, client.create(ResourceTypes.ENDPOINT_SLICES, service.namespace(), slice));
+        sliceExpectations.await(service, client.create(EndpointSlice.TYPE, service.namespace(), slice));
       } catch (Refusal refusal) {
         if (refusal.isNamespaceTerminating()) {
           return;
@@ -63,14 +57,13 @@ final class SliceWriter {
         throw refusal;
       }
     }
-    writes.updates().forEach(slice ->
-        sliceExpectations.await(service, client.update(ResourceTypes.ENDPOINT_SLICES, slice)));
+    writes.updates().forEach(slice -> sliceExpectations.await(service, client.update(EndpointSlice.TYPE, slice)));
     writes.deletes().forEach(slice -> delete(service, slice));
   }
 
-  private void delete(ObjectKey service, ObjectNode slice) {
+  private void delete(ObjectKey service, EndpointSlice slice) {
     var key = ObjectKey.of(slice);
-    client.deleteIfThere(ResourceTypes.ENDPOINT_SLICES, key, Deletion.background().ifUid(Metadata.uid(slice)));
+    client.deleteIfThere(EndpointSlice.TYPE, key, Deletion.background().ifUid(slice.uid()));
     sliceExpectations.forget(service, key);
   }
 }

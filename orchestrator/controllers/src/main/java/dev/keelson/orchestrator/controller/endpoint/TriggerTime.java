@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.stream.Stream;
@@ -14,16 +15,16 @@ final class TriggerTime {
   private TriggerTime() {}
 
   /** Whether a controller has made the object: people do not write such times. */
-  static boolean isOn(ObjectNode object) {
-    return object.path("metadata").path("annotations").has(ANNOTATION);
+  static boolean isOn(ApiObject object) {
+    return object.metadata().annotations().containsKey(ANNOTATION);
   }
 
   /** The last change of a pod's readiness, or the service's creation. Texts of times sort as the times do. */
-  static void write(ObjectNode object, ObjectNode service, Collection<ObjectNode> pods) {
-    Stream.concat(Stream.of(Metadata.text(service, "creationTimestamp")),
-            pods.stream().flatMap(pod -> Conditions.find(pod, "Ready").stream())
-                .map(ready -> ready.path("lastTransitionTime").asText("")))
+  static void write(ApiObject object, Service service, Collection<Pod> pods) {
+    Stream.concat(Stream.of(service.metadata().creationTimestampText()),
+            pods.stream().flatMap(pod -> pod.status().condition("Ready").stream())
+                .map(PodCondition::lastTransitionTimeText))
         .max(Comparator.naturalOrder()).filter(time -> !time.isEmpty())
-        .ifPresent(time -> Metadata.of(object).withObjectProperty("annotations").put(ANNOTATION, time));
+        .ifPresent(time -> object.editMetadata().editAnnotations().put(ANNOTATION, time));
   }
 }

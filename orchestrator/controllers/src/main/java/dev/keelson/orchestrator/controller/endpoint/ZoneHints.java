@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.ForZone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class ZoneHints {
    * @param ready the endpoints that clients are sent to, in an order that stays
    * @param shares of each zone in all clients
    */
-  static Optional<String> put(List<ObjectNode> ready, SortedMap<String, Double> shares) {
+  static Optional<String> put(List<Endpoint> ready, SortedMap<String, Double> shares) {
     int count = ready.size();
     if (shares.isEmpty()) {
       return Optional.of(
@@ -40,7 +40,7 @@ final class ZoneHints {
     if (ready.stream().anyMatch(endpoint -> zone(endpoint).isEmpty())) {
       return Optional.of("One or more endpoints do not have a zone specified");
     }
-    ready.forEach(endpoint -> put(endpoint, "forZones", zone(endpoint)));
+    ready.forEach(endpoint -> assign(endpoint, zone(endpoint)));
     balance(ready, shares);
     return Optional.empty();
   }
@@ -53,16 +53,16 @@ final class ZoneHints {
     return (int) Math.ceil(fair / (1 + OVERLOAD_MAX));
   }
 
-  static void put(ObjectNode endpoint, String whom, String name) {
-    endpoint.withObjectProperty("hints").putArray(whom).addObject().put("name", name);
+  static void assign(Endpoint endpoint, String zone) {
+    endpoint.editHints().setForZones(List.of(ForZone.empty().setName(zone)));
   }
 
-  private static String zone(JsonNode endpoint) {
-    return endpoint.path("zone").asText("");
+  private static String zone(Endpoint endpoint) {
+    return endpoint.zone().orElse("");
   }
 
   /** Zones with more than their share give to those with less, as long as both come nearer to it. */
-  private static void balance(List<ObjectNode> ready, SortedMap<String, Double> shares) {
+  private static void balance(List<Endpoint> ready, SortedMap<String, Double> shares) {
     var surplus = new TreeMap<String, Double>();
     var lack = new TreeMap<String, Double>();
     shares.forEach((zone, share) -> {
@@ -78,14 +78,14 @@ final class ZoneHints {
         return;
       }
       ready.stream().filter(endpoint -> zone(endpoint).equals(from.getKey()) && isForItsZone(endpoint)).findFirst()
-          .ifPresent(endpoint -> put(endpoint, "forZones", to.getKey()));
+          .ifPresent(endpoint -> assign(endpoint, to.getKey()));
       surplus.merge(from.getKey(), -1.0, Double::sum);
       lack.merge(to.getKey(), -1.0, Double::sum);
     }
   }
 
-  private static boolean isForItsZone(JsonNode endpoint) {
-    return endpoint.path("hints").path("forZones").path(0).path("name").asText("").equals(zone(endpoint));
+  private static boolean isForItsZone(Endpoint endpoint) {
+    return endpoint.hints().forZones().find(zone(endpoint)).isPresent();
   }
 
   private static Map.Entry<String, Double> largest(SortedMap<String, Double> zones) {

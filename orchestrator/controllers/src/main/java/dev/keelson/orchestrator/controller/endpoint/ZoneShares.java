@@ -1,8 +1,6 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,7 +14,7 @@ final class ZoneShares {
   private ZoneShares() {}
 
   /** Together 1; empty when a node does not say what it has or where it is, or when there is one zone only. */
-  static SortedMap<String, Double> of(Collection<ObjectNode> nodes) {
+  static SortedMap<String, Double> of(Collection<Node> nodes) {
     var processors = new TreeMap<String, Double>();
     for (var node : nodes) {
       if (isCounted(node)) {
@@ -32,18 +30,18 @@ final class ZoneShares {
   }
 
   /** The parts of a node that matter for its zone's share. */
-  static List<Object> traits(ObjectNode node) {
+  static List<Object> traits(Node node) {
     return isCounted(node) ? List.of(SliceEndpoints.zone(node), milliCpu(node)) : List.of();
   }
 
   /** Kubernetes leaves out all control plane nodes. Those of Keelson run pods, unless they are tainted. */
-  private static boolean isCounted(ObjectNode node) {
-    return Conditions.isTrue(node, "Ready")
-        && (CONTROL_PLANE.stream().noneMatch(node.path("metadata").path("labels")::has)
-            || node.path("spec").path("taints").isEmpty());
+  private static boolean isCounted(Node node) {
+    return node.status().isTrue("Ready")
+        && (CONTROL_PLANE.stream().noneMatch(node.metadata().labels()::containsKey)
+            || node.spec().taints().isEmpty());
   }
 
-  private static long milliCpu(ObjectNode node) {
-    return Quantity.parse(node.path("status").path("allocatable").path("cpu").asText("0")).milliValue();
+  private static long milliCpu(Node node) {
+    return node.status().allocatable().getOrZero("cpu").milliValue();
   }
 }

@@ -1,17 +1,17 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.controller.garbage.Graph.Member;
 import dev.keelson.orchestrator.controller.garbage.Step.Policy;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.types.meta.v1.PartialObjectMetadata;
 import java.util.List;
 
 /** Executes steps. A missing object counts as deleted; after a conflict, the object is checked again. */
@@ -36,10 +36,13 @@ final class Collection {
 
   /** Only removes these owners: others that were added meanwhile stay. */
   void dropOwners(Member item, List<String> uids) {
-    var metadata = JsonNodeFactory.instance.objectNode();
-    var references = metadata.putArray("ownerReferences");
-    uids.forEach(uid -> references.addObject().put("$patch", "delete").put("uid", uid));
-    metadata.put("uid", Metadata.uid(item.object()));
+    var metadata = ObjectMeta.empty();
+    for (var uid : uids) {
+      var directive = OwnerReference.empty();
+      directive.tree().put("$patch", "delete");
+      metadata.editOwnerReferences().add(directive.setUid(uid));
+    }
+    metadata.setUid(item.object().uid());
     try {
       client.patch(item.type(), ObjectKey.of(item.object()), Patch.strategic(body(metadata)));
     } catch (Refusal refusal) {
@@ -53,33 +56,29 @@ final class Collection {
 
   /** Custom resources know no merging by keys: the whole list is written, over the version that was read. */
   private void dropOwnersOfCustom(Member item, List<String> uids) {
-    var current = client.get(item.type(), ObjectKey.of(item.object()));
-    var metadata = JsonNodeFactory.instance.objectNode().put("uid", Metadata.uid(item.object()))
-        .put("resourceVersion", Metadata.resourceVersion(current));
-    var left = metadata.putArray("ownerReferences");
-    current.path("metadata").path("ownerReferences").valueStream()
-        .filter(reference -> !uids.contains(reference.path("uid").asText())).forEach(left::add);
+    var current = ApiObject.of(client.get(item.type(), ObjectKey.of(item.object())));
+    var metadata = ObjectMeta.empty().setUid(item.object().uid())
+        .setResourceVersion(current.metadata().resourceVersion());
+    var left = metadata.editOwnerReferences();
+    current.metadata().ownerReferences().stream()
+        .filter(reference -> !uids.contains(reference.uid())).forEach(left::add);
     client.patch(item.type(), ObjectKey.of(item.object()), Patch.merge(body(metadata)));
   }
 
   void removeFinalizer(Member item, String finalizer) {
-    var left = Metadata.finalizers(item.object());
-    left.remove(finalizer);
-    var metadata = JsonNodeFactory.instance.objectNode()
-        .put("resourceVersion", Metadata.resourceVersion(item.object()));
-    var array = metadata.putArray("finalizers");
-    left.forEach(array::add);
+    var metadata = ObjectMeta.empty().setResourceVersion(item.object().metadata().resourceVersion())
+        .setFinalizers(item.object().metadata().finalizers());
+    metadata.editFinalizers().remove(finalizer);
     attempt(() -> client.patch(item.type(), ObjectKey.of(item.object()), Patch.merge(body(metadata))));
   }
 
   private Member unblock(Member item) {
-    var metadata = JsonNodeFactory.instance.objectNode()
-        .put("resourceVersion", Metadata.resourceVersion(item.object()));
-    var references = item.object().path("metadata").path("ownerReferences").deepCopy();
-    references.forEach(reference -> ((ObjectNode) reference).put("blockOwnerDeletion", false));
-    metadata.set("ownerReferences", references);
-    ResourceType type = item.type();
-    return new Member(type, client.patch(type, ObjectKey.of(item.object()), Patch.merge(body(metadata))));
+    var metadata = ObjectMeta.empty().setResourceVersion(item.object().metadata().resourceVersion());
+    var references = item.object().metadata().copy().ownerReferences();
+    references.forEach(reference -> reference.setBlockOwnerDeletion(false));
+    metadata.setOwnerReferences(references);
+    var patched = client.patch(item.type(), ObjectKey.of(item.object()), Patch.merge(body(metadata)));
+    return new Member(item.type(), ApiObject.of(patched));
   }
 
   /** Only as it was looked at: an owner that it has got since keeps it. */
@@ -90,11 +89,11 @@ final class Collection {
       case ORPHAN -> Deletion.orphan();
     };
     attempt(() -> client.delete(item.type(), ObjectKey.of(item.object()), deletion
-        .ifUid(Metadata.uid(item.object())).ifVersion(Metadata.resourceVersion(item.object()))));
+        .ifUid(item.object().uid()).ifVersion(item.object().metadata().resourceVersion())));
   }
 
-  private static ObjectNode body(ObjectNode metadata) {
-    return JsonNodeFactory.instance.objectNode().set("metadata", metadata);
+  private static PartialObjectMetadata body(ObjectMeta metadata) {
+    return PartialObjectMetadata.empty().setMetadata(metadata);
   }
 
   private static void attempt(Runnable work) {

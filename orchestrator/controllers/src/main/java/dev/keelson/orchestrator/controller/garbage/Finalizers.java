@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 
 /** The finalizers for foreground deletion and for orphaning. */
 final class Finalizers {
@@ -11,17 +10,17 @@ final class Finalizers {
   private Finalizers() {}
 
   /** Whether its deletion waits for the garbage collector. */
-  static boolean isWaiting(JsonNode object) {
+  static boolean isWaiting(ApiObject object) {
     return isDeletingDependents(object) || isOrphaning(object);
   }
 
   /** Whether it is deleted after its blocking dependents (foreground deletion). */
-  static boolean isDeletingDependents(JsonNode object) {
-    return Metadata.isDeleting(object) && Metadata.finalizers(object).contains(FOREGROUND);
+  static boolean isDeletingDependents(ApiObject object) {
+    return object.isDeleting() && object.metadata().finalizers().contains(FOREGROUND);
   }
 
   /** Whether it is deleted after its dependents have lost their reference to it. */
-  static boolean isOrphaning(JsonNode object) {
-    return Metadata.isDeleting(object) && Metadata.finalizers(object).contains(ORPHAN);
+  static boolean isOrphaning(ApiObject object) {
+    return object.isDeleting() && object.metadata().finalizers().contains(ORPHAN);
   }
 }

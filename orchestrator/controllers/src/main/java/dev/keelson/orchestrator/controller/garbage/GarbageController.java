@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -15,9 +14,10 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.garbage.Graph.Member;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +108,7 @@ public final class GarbageController implements Controller {
     }
     before.ifPresent(sources::off);
     sources.on(type, (old, now) -> {
-      concerned(type, old, now).forEach(sources::wake);
+      concerned(type, old.map(ApiObject::of), now.map(ApiObject::of)).forEach(sources::wake);
       if (type.toString().equals(DEFINITIONS) && !versions(old).equals(versions(now))) {
         sources.wakeAfter(KINDS, SERVING);
       }
@@ -116,37 +116,37 @@ public final class GarbageController implements Controller {
   }
 
   /** Of a definition whose kind is served. */
-  private static Optional<JsonNode> versions(Optional<ObjectNode> definition) {
-    return definition.filter(each -> Conditions.isTrue(each, "Established"))
-        .map(each -> each.path("spec").path("versions"));
+  private static Optional<List<CustomResourceDefinitionVersion>> versions(Optional<ObjectNode> definition) {
+    return definition.map(CustomResourceDefinition::of).filter(each -> each.status().isTrue("Established"))
+        .map(each -> each.spec().versions());
   }
 
   /**
    * The object itself if it may have lost its owners; its dependents if it is being deleted; its owners if they wait
    * for it.
    */
-  private Stream<ObjectKey> concerned(ResourceType type, Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    var gone = before.filter(old -> after.filter(now -> Metadata.uid(now).equals(Metadata.uid(old))).isEmpty());
+  private Stream<ObjectKey> concerned(ResourceType type, Optional<ApiObject> before, Optional<ApiObject> after) {
+    var gone = before.filter(old -> after.filter(now -> now.uid().equals(old.uid())).isEmpty());
     boolean same = before.isPresent() && gone.isEmpty() && after.isPresent()
         && ownerFields(before.get()).equals(ownerFields(after.get()));
     if (same) {
       return Stream.empty();
     }
-    var itself = after.filter(object -> Finalizers.isWaiting(object) || object.path("metadata").has("ownerReferences"))
+    var itself = after.filter(object -> Finalizers.isWaiting(object) || object.metadata().hasOwnerReferences())
         .map(object -> Item.of(type, object).key());
     var dependents = Stream.concat(gone.stream(), after.filter(Finalizers::isWaiting).stream())
         .flatMap(object -> graph.dependents(object).stream());
     var waiting = Stream.concat(before.stream(), after.stream())
-        .flatMap(object -> OwnerReference.of(object).stream()
-            .flatMap(reference -> graph.owner(reference, Metadata.namespace(object)).stream()))
+        .flatMap(object -> object.metadata().ownerReferences().stream()
+            .flatMap(reference -> graph.owner(reference, object.namespace()).stream()))
         .filter(owner -> Finalizers.isWaiting(owner.object()));
     return Stream.concat(itself.stream(), Stream.concat(dependents, waiting).map(Member::key)).distinct();
   }
 
   /** What binds an object to others; everything else may change as it likes. */
-  private static List<JsonNode> ownerFields(ObjectNode object) {
-    var metadata = object.path("metadata");
-    return List.of(metadata.path("ownerReferences"), metadata.path("finalizers"), metadata.path("deletionTimestamp"));
+  private static List<Object> ownerFields(ApiObject object) {
+    var metadata = object.metadata();
+    return List.of(metadata.ownerReferences().json(), metadata.finalizers().json(), metadata.deletionTimestampText());
   }
 
   @Override
@@ -159,13 +159,13 @@ public final class GarbageController implements Controller {
     var type = graph.type(item.resource());
     var cached = type.flatMap(known -> graph.find(known, item.object()));
     if (type.isPresent() && cached.filter(this::isOfInterest).isPresent()) {
-      client.find(type.get(), item.object()).ifPresent(object -> look(new Member(type.get(), object)));
+      client.find(type.get(), item.object()).ifPresent(object -> look(new Member(type.get(), ApiObject.of(object))));
     }
     return Outcome.SETTLED;
   }
 
-  private boolean isOfInterest(ObjectNode object) {
-    return Metadata.isDeleting(object) ? Finalizers.isWaiting(object) : !owners.allSeemWell(object);
+  private boolean isOfInterest(ApiObject object) {
+    return object.isDeleting() ? Finalizers.isWaiting(object) : !owners.allSeemWell(object);
   }
 
   private void look(Member item) {
@@ -176,7 +176,7 @@ public final class GarbageController implements Controller {
       if (GarbagePlan.blocking(object, dependents(object)).isEmpty()) {
         collection.removeFinalizer(item, Finalizers.FOREGROUND);
       }
-    } else if (!Metadata.isDeleting(object)) {
+    } else if (!object.isDeleting()) {
       var states = owners.states(object);
       warn(object, states);
       collection.carryOut(GarbagePlan.step(object, states, dependents(object)), item);
@@ -188,17 +188,17 @@ public final class GarbageController implements Controller {
     following.run();
     graph.await();
     graph.dependents(item.object())
-        .forEach(dependent -> collection.dropOwners(dependent, List.of(Metadata.uid(item.object()))));
+        .forEach(dependent -> collection.dropOwners(dependent, List.of(item.object().uid())));
     collection.removeFinalizer(item, Finalizers.ORPHAN);
   }
 
-  private List<ObjectNode> dependents(ObjectNode object) {
+  private List<ApiObject> dependents(ApiObject object) {
     return graph.dependents(object).stream().map(Member::object).toList();
   }
 
   /** An owner in another namespace does not count, and the author should know that. */
-  private void warn(ObjectNode object, Map<String, OwnerState> states) {
-    for (var reference : OwnerReference.of(object)) {
+  private void warn(ApiObject object, Map<String, OwnerState> states) {
+    for (var reference : object.metadata().ownerReferences()) {
       boolean doubtful = switch (states.getOrDefault(reference.uid(), OwnerState.SOLID)) {
         case INVALID -> true;
         case ABSENT -> graph.livesElsewhere(reference);
@@ -207,8 +207,8 @@ public final class GarbageController implements Controller {
       if (doubtful) {
         events.record(object, EventType.WARNING, "OwnerRefInvalidNamespace",
             "ownerRef [%s/%s, namespace: %s, name: %s, uid: %s] does not exist in namespace \"%s\"".formatted(
-                reference.apiVersion(), reference.kind(), Metadata.namespace(object), reference.name(),
-                reference.uid(), Metadata.namespace(object)));
+                reference.apiVersion(), reference.kind(), object.namespace(), reference.name(),
+                reference.uid(), object.namespace()));
       }
     }
   }

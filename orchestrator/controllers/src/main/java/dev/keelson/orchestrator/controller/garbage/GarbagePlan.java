@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.garbage.Step.Policy;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.List;
 import java.util.Map;
 
@@ -17,12 +17,12 @@ final class GarbagePlan {
    * @param owners the state of each owner, by uid
    * @param dependents objects that refer to it as their owner
    */
-  static Step step(ObjectNode object, Map<String, OwnerState> owners, List<ObjectNode> dependents) {
+  static Step step(ApiObject object, Map<String, OwnerState> owners, List<ApiObject> dependents) {
     if (owners.isEmpty() || owners.containsValue(OwnerState.INVALID)) {
       return new Step.Nothing();
     }
     if (owners.containsValue(OwnerState.SOLID)) {
-      var others = OwnerReference.of(object).stream().map(OwnerReference::uid)
+      var others = object.metadata().ownerReferences().stream().map(OwnerReference::uid)
           .filter(uid -> owners.get(uid) != OwnerState.SOLID).toList();
       return others.isEmpty() ? new Step.Nothing() : new Step.DropOwners(others);
     }
@@ -30,15 +30,15 @@ final class GarbagePlan {
       // If a dependent is waiting as well, this may be a cycle, in which all would wait forever.
       return new Step.DeleteInForeground(dependents.stream().anyMatch(Finalizers::isDeletingDependents));
     }
-    return new Step.Delete(policy(Metadata.finalizers(object)));
+    return new Step.Delete(policy(object.metadata().finalizers()));
   }
 
   /** Those for which the deletion of their owner waits. */
-  static List<ObjectNode> blocking(ObjectNode owner, List<ObjectNode> dependents) {
-    var uid = Metadata.uid(owner);
+  static List<ApiObject> blocking(ApiObject owner, List<ApiObject> dependents) {
+    var uid = owner.uid();
     return dependents.stream()
-        .filter(dependent -> OwnerReference.of(dependent).stream()
-            .anyMatch(reference -> reference.uid().equals(uid) && reference.blocks()))
+        .filter(dependent -> dependent.metadata().ownerReferences().stream()
+            .anyMatch(reference -> reference.uid().equals(uid) && reference.blockOwnerDeletion().orElse(false)))
         .toList();
   }
 

@@ -1,12 +1,13 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class Graph {
   private static final long LISTING_SECONDS_MAX = 10;
 
   /** An object and its resource. */
-  record Member(ResourceType type, ObjectNode object) {
+  record Member(ResourceType type, ApiObject object) {
     ObjectKey key() {
       return Item.of(type, object).key();
     }
@@ -58,33 +59,35 @@ final class Graph {
 
   /** Empty for kinds that are not served. */
   Optional<ServedResource> resource(OwnerReference reference) {
-    return Optional.ofNullable(byKind.get(new GroupKind(reference.group(), reference.kind())));
+    return Optional.ofNullable(byKind.get(new GroupKind(OwnerReferences.group(reference), reference.kind())));
   }
 
   Optional<ResourceType> type(String qualified) {
     return Optional.ofNullable(followed.get(qualified)).map(Followed::type);
   }
 
-  Optional<ObjectNode> find(ResourceType type, ObjectKey key) {
-    return Optional.ofNullable(followed.get(type.toString())).flatMap(known -> known.objects.get(key));
+  Optional<ApiObject> find(ResourceType type, ObjectKey key) {
+    return Optional.ofNullable(followed.get(type.toString())).flatMap(known -> known.objects.get(key))
+        .map(ApiObject::of);
   }
 
   /** The owner that a reference names, if there is one of that uid where it has to be. */
   Optional<Member> owner(OwnerReference reference, String namespace) {
     return resource(reference).flatMap(resource -> {
       var key = new ObjectKey(resource.namespaced() ? namespace : "", reference.name());
-      return find(resource.type(), key).filter(object -> Metadata.uid(object).equals(reference.uid()))
+      return find(resource.type(), key).filter(object -> object.uid().equals(reference.uid()))
           .map(object -> new Member(resource.type(), object));
     });
   }
 
   /** All that name the object as an owner; those in other namespaces do so in vain. */
-  List<Member> dependents(ObjectNode owner) {
-    var namespace = Metadata.namespace(owner);
+  List<Member> dependents(ApiObject owner) {
+    var namespace = owner.namespace();
     var all = new ArrayList<Member>();
     followed.values().forEach(known -> {
-      for (var dependent : known.objects.ownedBy(Metadata.uid(owner))) {
-        if (namespace.isEmpty() || namespace.equals(Metadata.namespace(dependent))) {
+      for (var tree : known.objects.ownedBy(owner.uid())) {
+        var dependent = ApiObject.of(tree);
+        if (namespace.isEmpty() || namespace.equals(dependent.namespace())) {
           all.add(new Member(known.type, dependent));
         }
       }
@@ -95,7 +98,7 @@ final class Graph {
   /** Whether there is an object with this uid in another namespace. */
   boolean livesElsewhere(OwnerReference reference) {
     return resource(reference).map(resource -> followed.get(resource.type().toString())).stream()
-        .flatMap(known -> known.objects.all().stream())
-        .anyMatch(object -> Metadata.uid(object).equals(reference.uid()));
+        .flatMap(known -> known.objects.all().stream()).map(ApiObject::of)
+        .anyMatch(object -> object.uid().equals(reference.uid()));
   }
 }

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 
 /**
  * A key of the queue for an object of any resource: {@code NAMESPACE} and {@code PLURAL.GROUP/NAME}.
@@ -11,8 +10,8 @@ import dev.keelson.orchestrator.object.Metadata;
  * @param resource {@code PLURAL.GROUP}
  */
 record Item(String resource, ObjectKey object) {
-  static Item of(ResourceType type, ObjectNode object) {
-    return new Item(type.toString(), new ObjectKey(Metadata.namespace(object), Metadata.name(object)));
+  static Item of(ResourceType type, ApiObject object) {
+    return new Item(type.toString(), ObjectKey.of(object));
   }
 
   /** The reverse of {@link #key}. Names may have slashes nowhere, resources neither. */

@@ -1,14 +1,14 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.discovery.Discovery;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
 import dev.keelson.orchestrator.controller.garbage.AbsentOwners.Absence;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -24,17 +24,17 @@ final class Owners {
   }
 
   /** Whether all owners exist and stay, according to the cache. */
-  boolean allSeemWell(ObjectNode object) {
-    return OwnerReference.of(object).stream().allMatch(reference ->
-        graph.owner(reference, Metadata.namespace(object)).stream()
+  boolean allSeemWell(ApiObject object) {
+    return object.metadata().ownerReferences().stream().allMatch(reference ->
+        graph.owner(reference, object.namespace()).stream()
             .anyMatch(owner -> !Finalizers.isDeletingDependents(owner.object())));
   }
 
   /** By uid, asking the server wherever something is to be done about it. */
-  Map<String, OwnerState> states(ObjectNode object) {
+  Map<String, OwnerState> states(ApiObject object) {
     var all = new LinkedHashMap<String, OwnerState>();
-    OwnerReference.of(object)
-        .forEach(reference -> all.put(reference.uid(), state(reference, Metadata.namespace(object))));
+    object.metadata().ownerReferences()
+        .forEach(reference -> all.put(reference.uid(), state(reference, object.namespace())));
     return all;
   }
 
@@ -58,8 +58,8 @@ final class Owners {
 
   private OwnerState ask(ServedResource resource, OwnerReference reference, String namespace) {
     try {
-      var owner = client.get(resource.type(), new ObjectKey(namespace, reference.name()));
-      if (!Metadata.uid(owner).equals(reference.uid())) {
+      var owner = ApiObject.of(client.get(resource.type(), new ObjectKey(namespace, reference.name())));
+      if (!owner.uid().equals(reference.uid())) {
         return OwnerState.ABSENT;
       }
       return Finalizers.isDeletingDependents(owner) ? OwnerState.WAITING : OwnerState.SOLID;

@@ -1,10 +1,9 @@
 package dev.keelson.orchestrator.controller.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.Comparator;
 import java.util.List;
@@ -13,18 +12,19 @@ import java.util.Set;
 /** Decides which revision a set needs now, and whether to create it. A function of the set and its revisions. */
 sealed interface HistoryPlan {
   /** The newest says what the set says. */
-  record Keep(Revision newest) implements HistoryPlan {}
+  record Keep(ControllerRevision newest) implements HistoryPlan {}
 
   /** The set has gone back to an old template, which becomes the newest again. */
-  record Renumber(Revision old, long number) implements HistoryPlan {}
+  record Renumber(ControllerRevision old, long number) implements HistoryPlan {}
 
   /** The set has a template that it never had. */
-  record Create(ObjectNode revision) implements HistoryPlan {}
+  record Create(ControllerRevision revision) implements HistoryPlan {}
 
   /** As upstream: with a dash and a hash behind it, it has to be a name. */
   int PREFIX_CHARACTERS_MAX = 223;
 
-  Comparator<Revision> BY_NUMBER = Comparator.comparingLong(Revision::number).thenComparing(Revision::name);
+  Comparator<ControllerRevision> BY_NUMBER =
+      Comparator.comparingLong(ControllerRevision::revision).thenComparing(ControllerRevision::name);
 
   /**
    * Plans for a set.
@@ -32,9 +32,9 @@ sealed interface HistoryPlan {
    * @param revisions the set's
    * @param collisions how often a hash was met that meant something else
    */
-  static HistoryPlan of(ObjectNode set, List<Revision> revisions, int collisions, Naming naming) {
+  static HistoryPlan of(RevisionOwner set, List<ControllerRevision> revisions, int collisions, Naming naming) {
     var sorted = revisions.stream().sorted(BY_NUMBER).toList();
-    var data = data(set.path("spec").path("template"));
+    var data = RevisionData.of(set.template());
     var equal = sorted.stream().filter(revision -> isOf(revision, data)).toList();
     if (equal.isEmpty()) {
       return new Create(revision(set, data, next(sorted), collisions, naming));
@@ -44,42 +44,27 @@ sealed interface HistoryPlan {
         : new Renumber(equal.getLast(), next(sorted));
   }
 
-  private static long next(List<Revision> sorted) {
-    return sorted.isEmpty() ? 1 : sorted.getLast().number() + 1;
+  private static long next(List<ControllerRevision> sorted) {
+    return sorted.isEmpty() ? 1 : sorted.getLast().revision() + 1;
   }
 
   /** Whether a revision has the template of these data, though it may have been written down by others. */
-  static boolean isOf(Revision revision, JsonNode data) {
-    return Trees.same(data(revision.template()), data);
+  static boolean isOf(ControllerRevision revision, JsonNode data) {
+    return Trees.same(RevisionData.of(RevisionData.template(revision)), data);
   }
 
-  /** In the very bytes of Kubernetes: by them kubectl sees that a set has a template already. */
-  private static JsonNode data(JsonNode template) {
-    var data = JsonNodeFactory.instance.objectNode();
-    var written = (ObjectNode) template.deepCopy();
-    written.put("$patch", "replace").withObjectProperty("metadata").putNull("creationTimestamp");
-    data.putObject("spec").set("template", written);
-    return Trees.sorted(data);
-  }
-
-  private static ObjectNode revision(ObjectNode set, JsonNode data, long number, int collisions, Naming naming) {
-    var hash = naming.hash(set, data, collisions);
-    var revision = JsonNodeFactory.instance.objectNode().put("apiVersion", "apps/v1").put("kind", "ControllerRevision");
-    var prefix = Metadata.name(set);
-    var metadata = revision.putObject("metadata")
-        .put("name", prefix.substring(0, Math.min(prefix.length(), PREFIX_CHARACTERS_MAX)) + "-" + hash)
-        .put("namespace", Metadata.namespace(set));
-    var labels = metadata.putObject("labels");
-    set.path("spec").path("template").path("metadata").path("labels").properties()
-        .forEach(label -> labels.set(label.getKey(), label.getValue()));
-    labels.put(naming.label(), hash);
-    var annotations = set.path("metadata").path("annotations");
-    if (!annotations.isEmpty()) {
-      metadata.set("annotations", annotations.deepCopy());
-    }
-    metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(set));
-    revision.set("data", data);
-    return revision.put("revision", number);
+  private static ControllerRevision revision(
+      RevisionOwner set, JsonNode data, long number, int collisions, Naming naming) {
+    var hash = naming.hash(set.template(), data, collisions);
+    var prefix = set.object().name();
+    var metadata = ObjectMeta.empty()
+        .setName(prefix.substring(0, Math.min(prefix.length(), PREFIX_CHARACTERS_MAX)) + "-" + hash)
+        .setNamespace(set.object().namespace())
+        .setLabels(set.template().metadata().labels())
+        .setAnnotations(set.object().metadata().annotations())
+        .setOwnerReferences(List.of(OwnerReferences.controlledBy(set.object())));
+    metadata.editLabels().put(naming.label(), hash);
+    return ControllerRevision.create().setMetadata(metadata.omitEmpty()).setData(data).setRevision(number);
   }
 
   /**
@@ -87,7 +72,7 @@ sealed interface HistoryPlan {
    *
    * @param live names that pods or the status refer to
    */
-  static List<Revision> surplus(List<Revision> revisions, Set<String> live, int limit) {
+  static List<ControllerRevision> surplus(List<ControllerRevision> revisions, Set<String> live, int limit) {
     var dead = revisions.stream().filter(revision -> !live.contains(revision.name())).sorted(BY_NUMBER).toList();
     return dead.subList(0, Math.max(dead.size() - limit, 0));
   }

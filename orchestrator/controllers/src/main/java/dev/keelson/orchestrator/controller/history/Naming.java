@@ -1,23 +1,22 @@
 package dev.keelson.orchestrator.controller.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.HashName;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import java.util.OptionalInt;
 
 /** How the revisions of a kind are named; the controllers in Kubernetes differ. */
 public enum Naming {
   DAEMON_SET("controller-revision-hash") {
     @Override
-    String hash(ObjectNode set, JsonNode data, int collisions) {
-      return HashName.ofTemplate(set.path("spec").path("template"),
-          collisions == 0 ? OptionalInt.empty() : OptionalInt.of(collisions));
+    String hash(PodTemplateSpec template, JsonNode data, int collisions) {
+      return HashName.ofTemplate(template, collisions == 0 ? OptionalInt.empty() : OptionalInt.of(collisions));
     }
   },
 
   STATEFUL_SET("controller.kubernetes.io/hash") {
     @Override
-    String hash(ObjectNode set, JsonNode data, int collisions) {
+    String hash(PodTemplateSpec template, JsonNode data, int collisions) {
       return HashName.ofPatch(data, collisions);
     }
   };
@@ -34,5 +33,5 @@ public enum Naming {
   }
 
   /** {@code collisions}: how often a hash was met that meant something else. */
-  abstract String hash(ObjectNode set, JsonNode data, int collisions);
+  abstract String hash(PodTemplateSpec template, JsonNode data, int collisions);
 }

@@ -1,18 +1,16 @@
 package dev.keelson.orchestrator.controller.history;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Orphans;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,9 +21,9 @@ public final class RevisionKeeper {
   private static final int TRIES_MAX = 2;
 
   private final ApiClient client;
-  private final Indexer cached;
-  private final Orphans orphans;
-  private final Adoption adoption;
+  private final Lister<ControllerRevision> cached;
+  private final Orphans<ControllerRevision> orphans;
+  private final Adoption<ControllerRevision> adoption;
   private final Naming naming;
 
   /**
@@ -35,28 +33,27 @@ public final class RevisionKeeper {
    * @param newest says what the set says
    * @param collisions to be kept in the set's status
    */
-  public record Revisions(List<Revision> all, Revision newest, int collisions) {}
+  public record Revisions(List<ControllerRevision> all, ControllerRevision newest, int collisions) {}
 
-  public RevisionKeeper(ApiClient client, ResourceType sets, Indexer revisions, Naming naming) {
+  public RevisionKeeper(ApiClient client, ObjectType<?> sets, Lister<ControllerRevision> revisions, Naming naming) {
     this.client = client;
     this.cached = revisions;
-    this.orphans = new Orphans(revisions);
-    this.adoption = new Adoption(client, sets, ResourceTypes.CONTROLLER_REVISIONS);
+    this.orphans = new Orphans<>(revisions);
+    this.adoption = new Adoption<>(client, sets, ControllerRevision.TYPE);
     this.naming = naming;
   }
 
   /** Must be called for each added or changed revision. */
-  public void noted(ObjectNode revision) {
+  public void noted(ControllerRevision revision) {
     orphans.noted(revision);
   }
 
   /** The set's revisions, with the one that it needs now. */
-  public Revisions of(ObjectNode set) {
-    var candidates = new ArrayList<>(cached.controlledBy(Metadata.uid(set)));
-    candidates.addAll(orphans.in(Metadata.namespace(set)));
-    var selector = LabelSelector.of(set.path("spec").path("selector"));
-    var known = adoption.claim(set, selector, candidates).stream().map(Revision::new).toList();
-    int collisions = set.path("status").path("collisionCount").asInt(0);
+  public Revisions of(RevisionOwner set) {
+    var candidates = new ArrayList<>(cached.controlledBy(set.object().uid()));
+    candidates.addAll(orphans.in(set.object().namespace()));
+    var known = adoption.claim(set.object(), LabelSelector.of(set.selector()), candidates);
+    int collisions = set.collisions();
     for (int attempt = 0; attempt < TRIES_MAX; attempt++) {
       var plan = HistoryPlan.of(set, known, collisions + attempt, naming);
       var newest = switch (plan) {
@@ -68,11 +65,11 @@ public final class RevisionKeeper {
         return revisions(known, newest.getFirst(), collisions + attempt);
       }
     }
-    throw new IllegalStateException("failed to create a ControllerRevision for " + ObjectKey.of(set) + ": "
+    throw new IllegalStateException("failed to create a ControllerRevision for " + ObjectKey.of(set.object()) + ": "
         + TRIES_MAX + " name collisions in a row");
   }
 
-  private static Revisions revisions(List<Revision> known, Revision newest, int collisions) {
+  private static Revisions revisions(List<ControllerRevision> known, ControllerRevision newest, int collisions) {
     var all = new ArrayList<>(known);
     all.removeIf(revision -> revision.name().equals(newest.name()));
     all.add(newest);
@@ -80,30 +77,28 @@ public final class RevisionKeeper {
     return new Revisions(List.copyOf(all), newest, collisions);
   }
 
-  private Revision renumber(Revision old, long number) {
-    var renumbered = old.object().deepCopy().put("revision", number);
-    return new Revision(client.update(ResourceTypes.CONTROLLER_REVISIONS, renumbered));
+  private ControllerRevision renumber(ControllerRevision old, long number) {
+    return client.update(ControllerRevision.TYPE, old.copy().setRevision(number));
   }
 
   /** Empty if its name is already used for other content. */
-  private List<Revision> create(ObjectNode revision) {
+  private List<ControllerRevision> create(ControllerRevision revision) {
     try {
-      return List.of(new Revision(
-          client.create(ResourceTypes.CONTROLLER_REVISIONS, Metadata.namespace(revision), revision)));
+      return List.of(client.create(ControllerRevision.TYPE, revision.namespace(), revision));
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.ALREADY_EXISTS) {
         throw refusal;
       }
-      var known = new Revision(client.get(ResourceTypes.CONTROLLER_REVISIONS, ObjectKey.of(revision)));
-      return HistoryPlan.isOf(known, revision.path("data")) ? List.of(known) : List.of();
+      var known = client.get(ControllerRevision.TYPE, ObjectKey.of(revision));
+      return HistoryPlan.isOf(known, revision.data()) ? List.of(known) : List.of();
     }
   }
 
   /** Deletes the oldest unused revisions above the limit. */
   public void trim(Revisions revisions, Set<String> live, int limit) {
     for (var revision : HistoryPlan.surplus(revisions.all(), live, limit)) {
-      client.deleteIfThere(ResourceTypes.CONTROLLER_REVISIONS, ObjectKey.of(revision.object()),
-          Deletion.background().ifUid(Metadata.uid(revision.object())));
+      client.deleteIfThere(ControllerRevision.TYPE, ObjectKey.of(revision),
+          Deletion.background().ifUid(revision.uid()));
     }
   }
 }

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.batch.v1.JobCondition;
+import dev.keelson.orchestrator.types.batch.v1.PodFailurePolicyAction;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.Optional;
 
 /**
@@ -11,12 +13,12 @@ import java.util.Optional;
 record Ending(boolean isFailure, String reason, String message) {
   /** The condition that announces it. */
   String announcement() {
-    return isFailure ? Job.FAILURE_TARGET : Job.SUCCESS_CRITERIA_MET;
+    return isFailure ? Jobs.FAILURE_TARGET : Jobs.SUCCESS_CRITERIA_MET;
   }
 
   /** The condition that declares it. */
   String declaration() {
-    return isFailure ? Job.FAILED : Job.COMPLETE;
+    return isFailure ? Jobs.FAILED : Jobs.COMPLETE;
   }
 
   static Ending completed() {
@@ -37,46 +39,42 @@ record Ending(boolean isFailure, String reason, String message) {
   }
 
   private static Optional<Ending> announced(Job job) {
-    return Conditions.find(job.object(), Job.FAILURE_TARGET).filter(Ending::isTrue).map(it -> read(true, it))
-        .or(() -> Conditions.find(job.object(), Job.SUCCESS_CRITERIA_MET).filter(Ending::isTrue)
+    return job.status().condition(Jobs.FAILURE_TARGET).filter(JobCondition::isTrue).map(it -> read(true, it))
+        .or(() -> job.status().condition(Jobs.SUCCESS_CRITERIA_MET).filter(JobCondition::isTrue)
             .map(it -> read(false, it)));
   }
 
-  private static boolean isTrue(JsonNode condition) {
-    return condition.path("status").asText().equals("True");
-  }
-
-  private static Ending read(boolean isFailure, JsonNode condition) {
-    return new Ending(isFailure, condition.path("reason").asText(""), condition.path("message").asText(""));
+  private static Ending read(boolean isFailure, JobCondition condition) {
+    return new Ending(isFailure, condition.reason(), condition.message());
   }
 
   private static Optional<Ending> byFailurePolicy(Observed observed) {
-    var policy = observed.job().failurePolicy();
+    var policy = FailurePolicy.of(observed.job());
     return observed.pods().stream()
-        .filter(observed.job()::isFailure)
+        .filter(pod -> Jobs.isFailure(observed.job(), pod))
         .flatMap(pod -> policy.match(pod.object()).stream())
-        .filter(match -> match.action() == FailurePolicy.Action.FAIL_JOB)
+        .filter(match -> match.action() == PodFailurePolicyAction.FAIL_JOB)
         .findFirst()
         .map(match -> failed("PodFailurePolicy", match.message()));
   }
 
   private static Optional<Ending> byLimit(Observed observed, Tally tally) {
     var job = observed.job();
-    if (tally.failed() > job.backoffLimit() || restartedTooOften(observed)) {
+    if (tally.failed() > Jobs.backoffLimit(job) || restartedTooOften(observed)) {
       return Optional.of(failed("BackoffLimitExceeded", "Job has reached the specified backoff limit"));
     }
-    return job.deadline()
+    return Jobs.deadline(job)
         .filter(deadline -> !deadline.isAfter(observed.now()))
         .map(_ -> failed("DeadlineExceeded", "Job was active longer than specified deadline"));
   }
 
   /** Where containers are started again in place, that counts instead of failed pods. */
   private static boolean restartedTooOften(Observed observed) {
-    if (!observed.job().restartsInPlace()) {
+    if (observed.job().spec().template().spec().restartPolicy() != RestartPolicy.ON_FAILURE) {
       return false;
     }
     int restarts = observed.pods().stream().mapToInt(JobPod::restarts).sum();
-    return restarts >= Math.max(observed.job().backoffLimit(), 1);
+    return restarts >= Math.max(Jobs.backoffLimit(observed.job()), 1);
   }
 
   private static Optional<Ending> byIndex(Job job, Tally tally) {
@@ -84,17 +82,17 @@ record Ending(boolean isFailure, String reason, String message) {
     if (failed == 0) {
       return Optional.empty();
     }
-    if (failed > job.maxFailedIndexes().orElse(Integer.MAX_VALUE)) {
+    if (failed > job.spec().maxFailedIndexes().orElse(Integer.MAX_VALUE)) {
       return Optional.of(failed(
           "MaxFailedIndexesExceeded", "Job has exceeded the specified maximal number of failed indexes"));
     }
-    return failed + tally.indexes().succeeded().total() >= job.completions().orElse(0)
+    return failed + tally.indexes().succeeded().total() >= job.spec().completions().orElse(0)
         ? Optional.of(failed("FailedIndexes", "Job has failed indexes"))
         : Optional.empty();
   }
 
   private static Optional<Ending> bySuccessPolicy(Job job, Tally tally) {
-    return job.successPolicy().met(tally.indexes().succeeded(), job.completions().orElse(0))
+    return SuccessRules.met(job, tally.indexes().succeeded())
         .map(message -> new Ending(false, "SuccessPolicy", message));
   }
 }

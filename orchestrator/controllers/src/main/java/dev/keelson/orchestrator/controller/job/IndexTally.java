@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.controller.job;
 
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.batch.v1.PodFailurePolicyAction;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -25,21 +27,21 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
 
   static IndexTally of(Observed observed, List<JobPod> active) {
     var job = observed.job();
-    int completions = job.completions().orElse(0);
-    var before = IndexSet.parse(job.status().path("completedIndexes").asText(""), completions);
-    var failedBefore = IndexSet.parse(job.status().path("failedIndexes").asText(""), completions);
+    int completions = job.spec().completions().orElse(0);
+    var before = IndexSet.parse(job.status().completedIndexes(), completions);
+    var failedBefore = IndexSet.parse(job.status().failedIndexes().orElse(""), completions);
     // An index can have several pods. A result in the status is final; of two new ones, the success counts.
     var succeeded = before.plus(IndexSet.of(observed.pods().stream()
-        .filter(pod -> pod.hasSucceeded() && observed.isTracked(pod) && job.hasIndex(pod.index()))
+        .filter(pod -> pod.hasSucceeded() && observed.isTracked(pod) && Jobs.hasIndex(job, pod.index()))
         .map(pod -> pod.index().getAsInt())
         .filter(index -> !failedBefore.has(index))
         .toList()));
-    if (job.backoffLimitPerIndex().isEmpty()) {
+    if (job.spec().backoffLimitPerIndex().isEmpty()) {
       return new IndexTally(before, succeeded, Optional.empty(), Map.of());
     }
     var failed = failedBefore
         .plus(IndexSet.of(observed.pods().stream()
-            .filter(pod -> observed.isTracked(pod) && job.hasIndex(pod.index()) && failsIndex(job, pod))
+            .filter(pod -> observed.isTracked(pod) && Jobs.hasIndex(job, pod.index()) && failsIndex(job, pod))
             .map(pod -> pod.index().getAsInt())
             .filter(index -> !succeeded.has(index))
             .toList()));
@@ -55,15 +57,16 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
   }
 
   private static boolean failsIndex(Job job, JobPod pod) {
-    if (!job.isFailure(pod)) {
+    if (!Jobs.isFailure(job, pod)) {
       return false;
     }
-    var action = job.failurePolicy().match(pod.object()).map(FailurePolicy.Match::action)
-        .orElse(FailurePolicy.Action.COUNT);
+    var action = FailurePolicy.of(job).match(pod.object()).map(FailurePolicy.Match::action)
+        .orElse(PodFailurePolicyAction.COUNT);
     return switch (action) {
       case FAIL_INDEX -> true;
       case IGNORE -> false;
-      case COUNT, FAIL_JOB -> pod.earlierFailures() >= job.backoffLimitPerIndex().orElse(Integer.MAX_VALUE);
+      case COUNT, FAIL_JOB, UNSET, UNRECOGNIZED ->
+          pod.earlierFailures() >= job.spec().backoffLimitPerIndex().orElse(Integer.MAX_VALUE);
     };
   }
 
@@ -71,7 +74,7 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
     var job = observed.job();
     var latest = new HashMap<Integer, JobPod>();
     observed.pods().stream()
-        .filter(pod -> observed.isTracked(pod) && job.isFailure(pod) && job.hasIndex(pod.index()))
+        .filter(pod -> observed.isTracked(pod) && Jobs.isFailure(job, pod) && Jobs.hasIndex(job, pod.index()))
         .filter(pod -> !occupied.has(pod.index().getAsInt()))
         .forEach(pod -> latest.merge(pod.index().getAsInt(), pod, IndexTally::later));
     return latest;

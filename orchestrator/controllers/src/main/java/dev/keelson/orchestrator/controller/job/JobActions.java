@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Executes plans: creates and deletes pods, and records which changes to expect in the cache. */
@@ -23,12 +24,12 @@ final class JobActions {
   }
 
   PlanProgress carryOut(Job job, JobPlan plan) {
-    var key = ObjectKey.of(job.object());
+    var key = ObjectKey.of(job);
     if (!plan.deletions().isEmpty()) {
       return delete(key, job, plan);
     }
     var creations = plan.creations().stream().<Runnable>map(creation -> () ->
-        expectations.created(key, pods.create(PodShape.pod(job, creation), job.object()))).toList();
+        expectations.created(key, pods.create(PodShape.pod(job, creation), job))).toList();
     var result = slowStart.run(creations);
     return new PlanProgress(result.successes(), 0, 0, result.failure());
   }
@@ -39,7 +40,7 @@ final class JobActions {
       if (plan.ending().isEmpty()) {
         release(key, pod);
       }
-      pods.delete(pod.object(), job.object());
+      pods.delete(pod.object(), job);
       expectations.deleted(key, pod.object());
       ready.addAndGet(pod.isReady() ? 1 : 0);
     }).toList();

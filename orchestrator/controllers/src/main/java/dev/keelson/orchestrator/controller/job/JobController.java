@@ -1,17 +1,17 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The controller of Jobs: runs pods until enough of them have succeeded, or too many have failed. */
 public final class JobController implements Controller {
-  private final Indexer jobs;
+  private final Lister<Job> jobs;
   private final EventRecorder events;
   private final InstantSource clock;
   private final JobMemory memory = new JobMemory();
@@ -29,7 +29,7 @@ public final class JobController implements Controller {
   private final JobStatusWriter jobStatusWriter;
 
   public JobController(ControllerContext context) {
-    jobs = context.informers().of(ResourceTypes.JOBS);
+    jobs = context.informers().of(Job.TYPE);
     events = context.events();
     clock = context.clock();
     pods = new JobPods(context, memory);
@@ -47,8 +47,8 @@ public final class JobController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.JOBS);
-    sources.on(ResourceTypes.PODS, (before, after) -> {
+    sources.onEach(Job.TYPE);
+    sources.on(Pod.TYPE, (before, after) -> {
       after.ifPresent(pods::noted);
       Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::jobsOf).distinct().forEach(sources::wake);
     });
@@ -57,14 +57,14 @@ public final class JobController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var cached = jobs.get(key);
-    if (cached.isEmpty() || new Job(cached.get()).isFinished()) {
+    if (cached.isEmpty() || Jobs.isFinished(cached.get())) {
       memory.forget(key);
       pods.expectations().forget(key);
       return Outcome.SETTLED;
     }
     // An end that the cache does not show yet stays remembered: an earlier version of the job would want pods again.
-    var job = new Job(memory.newest(cached.get()));
-    return job.isFinished() || job.isManagedElsewhere() ? Outcome.SETTLED : pass(job);
+    var job = memory.newest(cached.get());
+    return Jobs.isFinished(job) || Jobs.isManagedElsewhere(job) ? Outcome.SETTLED : pass(job);
   }
 
   private Outcome pass(Job job) {
@@ -75,10 +75,10 @@ public final class JobController implements Controller {
     var ending = ending(observed, tally, plan, work);
     var draft = new JobStatusDraft(observed, tally, ending, work);
     var suspension = plan.managed() && ending.isEmpty()
-        ? Suspension.write(draft.status(), job.isSuspended(), observed.now())
+        ? Suspension.write(draft.status(), Jobs.isSuspended(job), observed.now())
         : Optional.<Suspension>empty();
-    var unreleased = jobStatusWriter.close(job.object(), draft, tally.backoff());
-    suspension.ifPresent(change -> recordEvent(job.object(), change));
+    var unreleased = jobStatusWriter.close(job, draft, tally.backoff());
+    suspension.ifPresent(change -> recordEvent(job, change));
     return outcome(observed, plan, work.failure().filter(failure -> !PodWriter.isNamespaceEnding(failure))
         .or(() -> unreleased));
   }
@@ -92,7 +92,7 @@ public final class JobController implements Controller {
     return plan.ending().or(() -> tally.isEnough(observed.job()) ? Optional.of(Ending.completed()) : Optional.empty());
   }
 
-  private void recordEvent(ObjectNode job, Suspension change) {
+  private void recordEvent(Job job, Suspension change) {
     events.record(job, EventType.NORMAL, change.reason(), change.message());
   }
 
@@ -100,9 +100,9 @@ public final class JobController implements Controller {
     if (failure.isPresent()) {
       return new Outcome.RetryWithBackoff(failure.get());
     }
-    var deadline = observed.job().deadline().map(end -> until(end, observed.now()));
+    var deadline = Jobs.deadline(observed.job()).map(end -> until(end, observed.now()));
     var unseen = observed.caughtUp() ? Optional.<Duration>empty()
-        : Optional.of(pods.expectations().timeLeft(ObjectKey.of(observed.job().object())));
+        : Optional.of(pods.expectations().timeLeft(ObjectKey.of(observed.job())));
     return Stream.of(deadline, plan.pause(), unseen).flatMap(Optional::stream)
         .min(Duration::compareTo)
         .map(Outcome::checkAgainAfter)

@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Used only by the worker of a job's key; contains no more entries than unfinished jobs and their pods.
  */
 final class JobMemory {
-  private final Map<ObjectKey, ObjectNode> written = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Job> written = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Set<String>> released = new ConcurrentHashMap<>();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
   private final Set<ObjectKey> trusted = ConcurrentHashMap.newKeySet();
@@ -26,18 +25,18 @@ final class JobMemory {
    * The job as it was last written, if the cache has not come that far. A write is forgotten once the cache has it:
    * after a restore of the store, it would hide the restored job, and every write of the status would conflict.
    */
-  ObjectNode newest(ObjectNode cached) {
+  Job newest(Job cached) {
     return Optional.ofNullable(written.computeIfPresent(ObjectKey.of(cached), (_, own) ->
-        Metadata.uid(own).equals(Metadata.uid(cached)) && version(own) > version(cached) ? own : null))
+        own.uid().equals(cached.uid()) && version(own) > version(cached) ? own : null))
         .orElse(cached);
   }
 
   /** Versions that the API server gives can be compared (KEP-5504). */
-  private static long version(ObjectNode object) {
-    return Long.parseLong(Metadata.resourceVersion(object));
+  private static long version(Job object) {
+    return Long.parseLong(object.metadata().resourceVersion());
   }
 
-  void wrote(ObjectNode job) {
+  void wrote(Job job) {
     written.put(ObjectKey.of(job), job);
   }
 

@@ -65,18 +65,19 @@ record JobPlan(
 
   private static int wanted(Observed observed, Tally tally) {
     var job = observed.job();
-    if (job.isSuspended()) {
+    if (Jobs.isSuspended(job)) {
       return 0;
     }
-    if (job.completions().isEmpty()) {
-      return tally.succeeded() > 0 ? tally.active().size() : job.parallelism();
+    // Without completions, the job is a queue of work: one success is enough.
+    if (job.spec().completions().isEmpty()) {
+      return tally.succeeded() > 0 ? tally.active().size() : Jobs.parallelism(job);
     }
-    return Math.clamp(job.completions().getAsInt() - (long) tally.succeeded(), 0, job.parallelism());
+    return Math.clamp(job.spec().completions().getAsInt() - (long) tally.succeeded(), 0, Jobs.parallelism(job));
   }
 
   private static List<JobPod> surplus(Observed observed, Tally tally) {
     var active = tally.active();
-    var useless = observed.job().isIndexed() ? useless(observed, active) : List.<JobPod>of();
+    var useless = Jobs.isIndexed(observed.job()) ? useless(observed, active) : List.<JobPod>of();
     var left = new ArrayList<>(active);
     left.removeAll(useless);
     int tooMany = left.size() - wanted(observed, tally);
@@ -90,7 +91,7 @@ record JobPlan(
     var useless = new ArrayList<JobPod>();
     var byIndex = new HashMap<Integer, List<JobPod>>();
     for (var pod : active) {
-      if (observed.job().hasIndex(pod.index())) {
+      if (Jobs.hasIndex(observed.job(), pod.index())) {
         byIndex.computeIfAbsent(pod.index().getAsInt(), _ -> new ArrayList<>()).add(pod);
       } else {
         useless.add(pod);
@@ -108,18 +109,18 @@ record JobPlan(
   }
 
   private static JobPlan creating(Observed observed, Tally tally) {
-    int occupied = tally.active().size() + (observed.job().waitsForEnd() ? tally.terminating() : 0);
+    int occupied = tally.active().size() + (Jobs.waitsForEnd(observed.job()) ? tally.terminating() : 0);
     int missing = wanted(observed, tally) - occupied;
     if (missing <= 0) {
       return idle(true);
     }
-    boolean byIndex = observed.job().backoffLimitPerIndex().isPresent();
+    boolean byIndex = observed.job().spec().backoffLimitPerIndex().isPresent();
     var pause = byIndex ? Duration.ZERO : tally.backoff().remaining(observed.now());
     if (pause.isPositive()) {
       return new JobPlan(Optional.empty(), true, List.of(), List.of(), Optional.of(pause));
     }
     int count = Math.min(missing, CHANGES_PER_PASS_MAX);
-    return observed.job().isIndexed() ? indexed(observed, tally, count) : plain(count);
+    return Jobs.isIndexed(observed.job()) ? indexed(observed, tally, count) : plain(count);
   }
 
   private static JobPlan plain(int count) {
@@ -132,11 +133,11 @@ record JobPlan(
   private static JobPlan indexed(Observed observed, Tally tally, int count) {
     var indexes = tally.indexes();
     var taken = IndexTally.indexes(tally.active()).plus(indexes.succeeded());
-    if (observed.job().waitsForEnd()) {
+    if (Jobs.waitsForEnd(observed.job())) {
       taken = taken.plus(IndexTally.indexes(observed.pods().stream().filter(JobPod::isTerminating).toList()));
     }
     var free = taken.plus(indexes.failed().orElse(IndexSet.NONE))
-        .missing(count, observed.job().completions().orElse(0));
+        .missing(count, observed.job().spec().completions().orElse(0));
     var pauses = new HashMap<Integer, Duration>();
     free.forEach(index -> pauses.put(index, indexes.backoff(index).remaining(observed.now())));
     var now = free.stream().filter(index -> pauses.getOrDefault(index, Duration.ZERO).isZero())

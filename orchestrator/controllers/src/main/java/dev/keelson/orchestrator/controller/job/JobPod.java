@@ -1,17 +1,18 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /** A pod that belongs to a job. */
-record JobPod(ObjectNode object) {
+record JobPod(Pod object) {
   /** Keeps a pod that has ended from vanishing before it is counted. */
   static final String FINALIZER = "batch.kubernetes.io/job-tracking";
 
@@ -20,20 +21,20 @@ record JobPod(ObjectNode object) {
   static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
 
   String uid() {
-    return Metadata.uid(object);
+    return object.uid();
   }
 
   /** Versions that the API server gives can be compared (KEP-5504). */
   long version() {
-    return Long.parseLong(Metadata.resourceVersion(object));
+    return Long.parseLong(object.metadata().resourceVersion());
   }
 
   String name() {
-    return Metadata.name(object);
+    return object.name();
   }
 
   boolean isTracked() {
-    return Metadata.finalizers(object).contains(FINALIZER);
+    return object.metadata().finalizers().contains(FINALIZER);
   }
 
   boolean isActive() {
@@ -45,16 +46,16 @@ record JobPod(ObjectNode object) {
   }
 
   boolean hasSucceeded() {
-    return PodPhase.of(object).equals("Succeeded");
+    return object.status().phase() == PodPhase.SUCCEEDED;
   }
 
   boolean hasFailed() {
-    return PodPhase.of(object).equals("Failed");
+    return object.status().phase() == PodPhase.FAILED;
   }
 
   /** Going away, but its containers may still run. */
   boolean isTerminating() {
-    return Pods.isDeleting(object) && !PodPhase.isEnded(object);
+    return object.isDeleting() && !PodPhases.isEnded(object);
   }
 
   /** Empty for pods without a legible index. */
@@ -72,7 +73,7 @@ record JobPod(ObjectNode object) {
   }
 
   private OptionalInt number(String annotation) {
-    var text = object.path("metadata").path("annotations").path(annotation).asText("");
+    var text = object.annotation(annotation);
     try {
       int number = Integer.parseInt(text);
       return number < 0 ? OptionalInt.empty() : OptionalInt.of(number);
@@ -83,18 +84,18 @@ record JobPod(ObjectNode object) {
 
   /** How often its containers were started again while it still counts for something. */
   int restarts() {
-    var phase = PodPhase.of(object);
-    if (!phase.equals("Running") && !phase.equals("Pending")) {
+    var phase = object.status().phase();
+    if (phase != PodPhase.RUNNING && phase != PodPhase.PENDING) {
       return 0;
     }
-    var status = object.path("status");
-    return restarts(status.path("initContainerStatuses")) + restarts(status.path("containerStatuses"));
+    var status = object.status();
+    return restarts(status.initContainerStatuses()) + restarts(status.containerStatuses());
   }
 
-  private static int restarts(JsonNode containers) {
+  private static int restarts(List<ContainerStatus> containers) {
     int sum = 0;
     for (var container : containers) {
-      sum += container.path("restartCount").asInt(0);
+      sum += container.restartCount();
     }
     return sum;
   }
@@ -104,14 +105,14 @@ record JobPod(ObjectNode object) {
     return lastContainerEnd()
         .or(this::notReadySince)
         .or(this::deletedAt)
-        .or(() -> Pods.created(object))
+        .or(() -> object.metadata().creationTimestamp())
         .orElse(Instant.EPOCH);
   }
 
   private Optional<Instant> lastContainerEnd() {
     var latest = Optional.<Instant>empty();
-    for (var container : object.path("status").path("containerStatuses")) {
-      var ended = Pods.time(container.path("state").path("terminated").path("finishedAt"));
+    for (var container : object.status().containerStatuses()) {
+      var ended = container.state().terminated().finishedAt();
       if (ended.isEmpty()) {
         return Optional.empty();
       }
@@ -121,14 +122,14 @@ record JobPod(ObjectNode object) {
   }
 
   private Optional<Instant> notReadySince() {
-    return Conditions.find(object, "Ready")
-        .filter(ready -> ready.path("status").asText().equals("False"))
-        .flatMap(ready -> Pods.time(ready.path("lastTransitionTime")));
+    return object.status().condition("Ready")
+        .filter(PodCondition::isFalse)
+        .flatMap(PodCondition::lastTransitionTime);
   }
 
   private Optional<Instant> deletedAt() {
-    var metadata = object.path("metadata");
-    return Pods.time(metadata.path("deletionTimestamp"))
-        .map(end -> end.minusSeconds(metadata.path("deletionGracePeriodSeconds").asLong(0)));
+    var metadata = object.metadata();
+    return metadata.deletionTimestamp()
+        .map(end -> end.minusSeconds(metadata.deletionGracePeriodSeconds().orElse(0)));
   }
 }

@@ -1,18 +1,17 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,19 +22,19 @@ import java.util.stream.Stream;
 /** Finds the pods of jobs, and the jobs of pods. */
 final class JobPods {
   private final ApiClient client;
-  private final Indexer jobs;
-  private final Indexer pods;
-  private final Orphans orphans;
-  private final Adoption adoption;
+  private final Lister<Job> jobs;
+  private final Lister<Pod> pods;
+  private final Orphans<Pod> orphans;
+  private final Adoption<Pod> adoption;
   private final Expectations expectations;
   private final JobMemory memory;
 
   JobPods(ControllerContext context, JobMemory memory) {
     this.client = context.client();
-    this.jobs = context.informers().of(ResourceTypes.JOBS);
-    this.pods = context.informers().of(ResourceTypes.PODS);
-    this.orphans = new Orphans(pods);
-    this.adoption = new Adoption(client, ResourceTypes.JOBS, ResourceTypes.PODS);
+    this.jobs = context.informers().of(Job.TYPE);
+    this.pods = context.informers().of(Pod.TYPE);
+    this.orphans = new Orphans<>(pods);
+    this.adoption = new Adoption<>(client, Job.TYPE, Pod.TYPE);
     this.expectations = new Expectations(pods, context.clock());
     this.memory = memory;
   }
@@ -45,37 +44,37 @@ final class JobPods {
   }
 
   /** Must be called for each added or changed pod, before any key is added to the queue. */
-  void noted(ObjectNode pod) {
+  void noted(Pod pod) {
     orphans.noted(pod);
     owner(pod).forEach(job -> expectations.seen(job, pod));
   }
 
-  private static Stream<ObjectKey> owner(ObjectNode pod) {
-    return OwnerReferences.controllerName(pod, "batch", "Job").stream()
-        .map(name -> new ObjectKey(Metadata.namespace(pod), name));
+  private static Stream<ObjectKey> owner(Pod pod) {
+    return OwnerReferences.controllerName(pod, Job.TYPE).stream()
+        .map(name -> new ObjectKey(pod.namespace(), name));
   }
 
   /** The pod's controller, or without one the jobs that may adopt it. */
-  Stream<ObjectKey> jobsOf(ObjectNode pod) {
+  Stream<ObjectKey> jobsOf(Pod pod) {
     if (OwnerReferences.controller(pod).isPresent()) {
       return owner(pod);
     }
-    var labels = pod.path("metadata").path("labels");
-    return jobs.inNamespace(Metadata.namespace(pod)).stream()
+    var labels = pod.metadata().labels();
+    return jobs.inNamespace(pod.namespace()).stream()
         .filter(job -> selector(job).matches(labels))
         .map(ObjectKey::of);
   }
 
-  private static LabelSelector selector(ObjectNode job) {
-    return LabelSelector.of(job.path("spec").path("selector"));
+  private static LabelSelector selector(Job job) {
+    return LabelSelector.of(job.spec().selector());
   }
 
   Observed observe(Job job, Instant now) {
-    var key = ObjectKey.of(job.object());
+    var key = ObjectKey.of(job);
     boolean caughtUp = expectations.areMet(key);
     var own = pods(job);
     return new Observed(
-        job.started(now), own, memory.releasedAmong(key, own), memory.backoff(key), caughtUp, now);
+        Jobs.started(job, now), own, memory.releasedAmong(key, own), memory.backoff(key), caughtUp, now);
   }
 
   /**
@@ -84,9 +83,9 @@ final class JobPods {
    * or that was taken for gone and has yet to come.
    */
   private List<JobPod> pods(Job job) {
-    var key = ObjectKey.of(job.object());
-    var cached = claimed(job, pods.controlledBy(Metadata.uid(job.object())));
-    if ((job.isNew() || memory.trusts(key)) && showsUncounted(job, cached)) {
+    var key = ObjectKey.of(job);
+    var cached = claimed(job, pods.controlledBy(job.uid()));
+    if ((Jobs.isNew(job) || memory.trusts(key)) && showsUncounted(job, cached)) {
       return cached;
     }
     var fresh = claimed(job, listed(job));
@@ -107,14 +106,14 @@ final class JobPods {
         && fresh.stream().allMatch(pod -> versions.getOrDefault(pod.uid(), -1L) >= pod.version());
   }
 
-  private List<ObjectNode> listed(Job job) {
-    var labels = selector(job.object()).toString();
-    return client.list(ResourceTypes.PODS, new Selection(Metadata.namespace(job.object()), labels, "")).items();
+  private List<Pod> listed(Job job) {
+    var labels = selector(job).toString();
+    return client.list(Pod.TYPE, new Selection(job.namespace(), labels, ""));
   }
 
-  private List<JobPod> claimed(Job job, Collection<ObjectNode> known) {
+  private List<JobPod> claimed(Job job, Collection<Pod> known) {
     var candidates = new ArrayList<>(known);
-    candidates.addAll(orphans.in(Metadata.namespace(job.object())));
-    return adoption.claim(job.object(), selector(job.object()), candidates).stream().map(JobPod::new).toList();
+    candidates.addAll(orphans.in(job.namespace()));
+    return adoption.claim(job, selector(job), candidates).stream().map(JobPod::new).toList();
   }
 }

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.batch.v1.JobStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +21,7 @@ final class JobStatusDraft {
   private final Observed observed;
   private final Tally tally;
   private final Optional<Ending> ending;
-  private final ObjectNode status;
+  private final JobStatus status;
   private final Set<String> tracked;
   private final List<JobPod> releasable = new ArrayList<>();
   private Uncounted uncounted;
@@ -37,20 +36,18 @@ final class JobStatusDraft {
     this.observed = observed;
     this.tally = tally;
     this.ending = ending;
-    this.status = observed.job().status().isObject()
-        ? (ObjectNode) observed.job().status().deepCopy()
-        : observed.job().object().objectNode();
+    this.status = observed.job().status().copy();
     this.tracked = observed.tracked();
     this.uncounted = observed.uncounted();
-    number("active", tally.active().size() + work.created() - work.deleted());
-    status.put("ready", tally.ready() - work.deletedReady());
-    status.put("terminating", tally.terminating() + work.deleted());
+    status.setActive(tally.active().size() + work.created() - work.deleted());
+    status.setReady(tally.ready() - work.deletedReady());
+    status.setTerminating(tally.terminating() + work.deleted());
     settle();
     writeDown();
     ending.ifPresent(it -> put(it.announcement(), it));
   }
 
-  ObjectNode status() {
+  JobStatus status() {
     return status;
   }
 
@@ -67,42 +64,35 @@ final class JobStatusDraft {
 
   /** Declares the job finished if it is over and nothing of it is left to wait for. */
   Optional<Ending> declare() {
-    if (full || !uncounted.isEmpty() || status.path("terminating").asInt(0) > 0) {
+    if (full || !uncounted.isEmpty() || status.terminating().orElse(0) > 0) {
       return Optional.empty();
     }
     ending.ifPresent(it -> put(it.declaration(), it));
     // The last pods may finish during a suspension, and a finished job always has a start time.
-    ending.filter(_ -> !status.has("startTime")).ifPresent(_ -> status.put("startTime", Times.seconds(observed.now())));
+    ending.filter(_ -> !status.hasStartTime()).ifPresent(_ -> status.setStartTime(observed.now()));
     // The clock of the server that started the job may be ahead, and an end before the start is refused.
-    var end = observed.job().startTime().filter(observed.now()::isBefore).orElse(observed.now());
-    ending.filter(it -> !it.isFailure()).ifPresent(_ -> status.put("completionTime", Times.seconds(end)));
+    var end = observed.job().status().startTime().filter(observed.now()::isBefore).orElse(observed.now());
+    ending.filter(it -> !it.isFailure()).ifPresent(_ -> status.setCompletionTime(end));
     return ending;
   }
 
   private void put(String type, Ending why) {
-    var now = Times.seconds(observed.now());
-    boolean known = Conditions.in(status, type).isPresent();
+    var now = observed.now();
+    boolean known = status.condition(type).isPresent();
     var condition = Conditions.put(status, new Condition(type, "True", why.reason(), why.message()), now);
     if (!known) {
-      condition.put("lastProbeTime", now);
+      condition.setLastProbeTime(now);
     }
   }
 
   /** Moves pods without finalizer into the counters. */
   private void settle() {
     var left = uncounted.among(tracked);
-    number("succeeded", status.path("succeeded").asInt(0) + uncounted.succeeded().size() - left.succeeded().size());
-    number("failed", status.path("failed").asInt(0) + uncounted.failed().size() - left.failed().size());
+    status.setSucceeded(status.succeeded() + uncounted.succeeded().size() - left.succeeded().size())
+        .setFailed(status.failed() + uncounted.failed().size() - left.failed().size())
+        .omitEmpty();
     uncounted = left;
     uncounted.writeTo(status);
-  }
-
-  private void number(String field, int value) {
-    if (value == 0) {
-      status.remove(field);
-    } else {
-      status.put(field, value);
-    }
   }
 
   private void writeDown() {
@@ -125,7 +115,7 @@ final class JobStatusDraft {
     }
     uncounted = uncounted.plus(succeeded, failed);
     uncounted.writeTo(status);
-    if (observed.job().isIndexed()) {
+    if (Jobs.isIndexed(observed.job())) {
       indexes(indexes);
     }
   }
@@ -135,16 +125,16 @@ final class JobStatusDraft {
       return true;
     }
     boolean awaits = tally.indexes().awaiting().values().stream().anyMatch(last -> last.uid().equals(pod.uid()));
-    return observed.job().isFailure(pod) && !awaits;
+    return Jobs.isFailure(observed.job(), pod) && !awaits;
   }
 
   /** A success of an index is known by the index: no uid is needed to count it once. */
   private void success(JobPod pod, List<String> succeeded, Set<Integer> indexes) {
-    if (!observed.job().isIndexed()) {
+    if (!Jobs.isIndexed(observed.job())) {
       if (!uncounted.succeeded().contains(pod.uid())) {
         succeeded.add(pod.uid());
       }
-    } else if (observed.job().hasIndex(pod.index()) && tally.indexes().succeeded().has(pod.index().getAsInt())) {
+    } else if (Jobs.hasIndex(observed.job(), pod.index()) && tally.indexes().succeeded().has(pod.index().getAsInt())) {
       indexes.add(pod.index().getAsInt());
     }
   }
@@ -152,20 +142,15 @@ final class JobStatusDraft {
   private boolean isNewFailure(JobPod pod) {
     var job = observed.job();
     boolean ofFailedJob = ending.map(Ending::isFailure).orElse(false);
-    return (job.isFailure(pod) || ofFailedJob)
+    return (Jobs.isFailure(job, pod) || ofFailedJob)
         && !uncounted.failed().contains(pod.uid())
-        && (!job.isIndexed() || job.hasIndex(pod.index()))
-        && job.failurePolicy().counts(pod.object());
+        && (!Jobs.isIndexed(job) || Jobs.hasIndex(job, pod.index()))
+        && FailurePolicy.of(job).counts(pod.object());
   }
 
   private void indexes(Set<Integer> newlySucceeded) {
     var completed = tally.indexes().before().plus(IndexSet.of(newlySucceeded));
-    number("succeeded", completed.total());
-    if (completed.total() == 0) {
-      status.remove("completedIndexes");
-    } else {
-      status.put("completedIndexes", completed.text());
-    }
-    tally.indexes().failed().ifPresent(failed -> status.put("failedIndexes", failed.text()));
+    status.setSucceeded(completed.total()).setCompletedIndexes(completed.text()).omitEmpty();
+    tally.indexes().failed().ifPresent(failed -> status.setFailedIndexes(failed.text()));
   }
 }

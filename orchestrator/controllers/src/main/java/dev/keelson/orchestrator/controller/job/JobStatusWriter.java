@@ -1,13 +1,12 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.batch.v1.JobStatus;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,7 @@ final class JobStatusWriter {
    * @param cached the job as it was when the pass began; each write names the version before it
    * @return why some pod could not be released
    */
-  Optional<RuntimeException> close(ObjectNode cached, JobStatusDraft draft, JobBackoff backoff) {
+  Optional<RuntimeException> close(Job cached, JobStatusDraft draft, JobBackoff backoff) {
     var key = ObjectKey.of(cached);
     var job = write(cached, draft.status());
     memory.backoff(key, backoff);
@@ -58,28 +57,26 @@ final class JobStatusWriter {
     }).toList()).failure();
   }
 
-  private ObjectNode write(ObjectNode job, ObjectNode status) {
-    if (Trees.same(job.path("status"), status)) {
+  private Job write(Job job, JobStatus status) {
+    if (job.status().sameAs(status)) {
       return job;
     }
-    var changed = job.deepCopy();
-    changed.set("status", status.deepCopy());
-    var written = client.updateStatus(ResourceTypes.JOBS, changed);
+    var written = client.updateStatus(Job.TYPE, job.copy().setStatus(status.copy()));
     memory.wrote(written);
-    if (new Job(job).isNew()) {
+    if (Jobs.isNew(job)) {
       // This is the first write of the status: any other one would have changed the version.
       memory.trust(ObjectKey.of(job), true);
     }
     return written;
   }
 
-  private void recordEvent(ObjectNode job, Ending ending) {
+  private void recordEvent(Job job, Ending ending) {
     if (ending.isFailure()) {
       events.record(job, EventType.WARNING, ending.reason(), ending.message());
       return;
     }
-    var completions = new Job(job).completions();
-    if (completions.isPresent() && job.path("status").path("succeeded").asInt() > completions.getAsInt()) {
+    var completions = job.spec().completions();
+    if (completions.isPresent() && job.status().succeeded() > completions.getAsInt()) {
       events.record(job, EventType.WARNING, "TooManySucceededPods",
           "Too many succeeded pods running after completion count reached");
     }

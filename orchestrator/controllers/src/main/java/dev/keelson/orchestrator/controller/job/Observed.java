@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.job;
 
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -1,16 +1,15 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,14 +19,14 @@ import java.util.stream.Stream;
  */
 public final class StrayPodController implements Controller {
   private final ApiClient client;
-  private final Indexer jobs;
-  private final Indexer pods;
+  private final Lister<Job> jobs;
+  private final Lister<Pod> pods;
   private final Finalizer finalizer;
 
   public StrayPodController(ControllerContext context) {
     client = context.client();
-    jobs = context.informers().of(ResourceTypes.JOBS);
-    pods = context.informers().of(ResourceTypes.PODS);
+    jobs = context.informers().of(Job.TYPE);
+    pods = context.informers().of(Pod.TYPE);
     finalizer = new Finalizer(client);
   }
 
@@ -38,11 +37,11 @@ public final class StrayPodController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.PODS, pod -> isStray(pod) ? Stream.of(ObjectKey.of(pod)) : Stream.empty());
-    sources.on(ResourceTypes.JOBS, (before, after) -> {
-      if (after.map(job -> new Job(job).isFinished()).orElse(true)) {
+    sources.on(Pod.TYPE, pod -> isStray(pod) ? Stream.of(ObjectKey.of(pod)) : Stream.empty());
+    sources.on(Job.TYPE, (before, after) -> {
+      if (after.map(Jobs::isFinished).orElse(true)) {
         before.or(() -> after).ifPresent(job ->
-            pods.controlledBy(Metadata.uid(job)).forEach(pod -> sources.wake(ObjectKey.of(pod))));
+            pods.controlledBy(job.uid()).forEach(pod -> sources.wake(ObjectKey.of(pod))));
       }
     });
   }
@@ -54,7 +53,7 @@ public final class StrayPodController implements Controller {
   }
 
   /** Whether it waits for a job that the cache does not show, or shows as finished. */
-  private boolean isStray(ObjectNode pod) {
+  private boolean isStray(Pod pod) {
     if (!new JobPod(pod).isTracked()) {
       return false;
     }
@@ -62,23 +61,19 @@ public final class StrayPodController implements Controller {
         || owner(pod).map(key -> isOver(pod, jobs.get(key))).orElse(false);
   }
 
-  private static Optional<ObjectKey> owner(ObjectNode pod) {
-    return OwnerReferences.controllerName(pod, "batch", "Job")
-        .map(name -> new ObjectKey(Metadata.namespace(pod), name));
+  private static Optional<ObjectKey> owner(Pod pod) {
+    return OwnerReferences.controllerName(pod, Job.TYPE)
+        .map(name -> new ObjectKey(pod.namespace(), name));
   }
 
-  private static boolean isOver(ObjectNode pod, Optional<ObjectNode> job) {
-    return job.filter(it -> Metadata.uid(it).equals(OwnerReferences.controllerUid(pod)))
-        .map(it -> new Job(it).isFinished() && !new Job(it).isManagedElsewhere())
+  private static boolean isOver(Pod pod, Optional<Job> job) {
+    return job.filter(it -> it.uid().equals(OwnerReferences.controllerUid(pod)))
+        .map(it -> Jobs.isFinished(it) && !Jobs.isManagedElsewhere(it))
         .orElse(true);
   }
 
   /** The cache of jobs may be behind that of pods. */
-  private boolean isReallyStray(ObjectNode pod) {
-    return owner(pod).map(key -> isOver(pod, fetch(key))).orElse(true);
-  }
-
-  private Optional<ObjectNode> fetch(ObjectKey key) {
-    return client.find(ResourceTypes.JOBS, key);
+  private boolean isReallyStray(Pod pod) {
+    return owner(pod).map(key -> isOver(pod, client.find(Job.TYPE, key))).orElse(true);
   }
 }

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.batch.v1.JobStatus;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,21 +29,17 @@ enum Suspension {
   }
 
   /** Updates the status if it differs. A suspended job has no start time, and gets its whole time again. */
-  static Optional<Suspension> write(ObjectNode status, boolean suspended, Instant now) {
-    boolean known = Conditions.in(status, Job.SUSPENDED)
-        .map(condition -> condition.path("status").asText().equals("True"))
-        .orElse(false);
-    if (known == suspended) {
+  static Optional<Suspension> write(JobStatus status, boolean suspended, Instant now) {
+    if (status.isTrue(Jobs.SUSPENDED) == suspended) {
       return Optional.empty();
     }
     var change = suspended ? SUSPENDED : RESUMED;
-    var time = Times.seconds(now);
-    Conditions.put(status, new Condition(Job.SUSPENDED, change.status, "Job" + change.reason, change.message), time)
-        .put("lastProbeTime", time);
+    Conditions.put(status, new Condition(Jobs.SUSPENDED, change.status, "Job" + change.reason, change.message), now)
+        .setLastProbeTime(now);
     if (suspended) {
-      status.remove("startTime");
+      status.removeStartTime();
     } else {
-      status.put("startTime", time);
+      status.setStartTime(now);
     }
     return Optional.of(change);
   }

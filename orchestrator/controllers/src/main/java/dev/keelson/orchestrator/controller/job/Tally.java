@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.job;
 
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -19,14 +20,14 @@ record Tally(
     var uncounted = observed.uncounted();
     var active = observed.pods().stream().filter(JobPod::isActive).toList();
     var newlySucceeded = fresh(observed, uncounted.succeeded(), JobPod::hasSucceeded);
-    var newlyFailed = fresh(observed, uncounted.failed(), job::isFailure);
-    var policy = job.failurePolicy();
+    var newlyFailed = fresh(observed, uncounted.failed(), pod -> Jobs.isFailure(job, pod));
+    var policy = FailurePolicy.of(job);
     int failures = (int) newlyFailed.stream().filter(pod -> policy.counts(pod.object())).count();
-    var indexes = job.isIndexed() ? IndexTally.of(observed, active) : IndexTally.NONE;
-    int counted = job.status().path("succeeded").asInt(0) + uncounted.succeeded().size() + newlySucceeded.size();
+    var indexes = Jobs.isIndexed(job) ? IndexTally.of(observed, active) : IndexTally.NONE;
+    int counted = job.status().succeeded() + uncounted.succeeded().size() + newlySucceeded.size();
     return new Tally(active, (int) observed.pods().stream().filter(JobPod::isTerminating).count(),
-        job.isIndexed() ? indexes.succeeded().total() : counted,
-        job.status().path("failed").asInt(0) + uncounted.failed().size() + failures,
+        Jobs.isIndexed(job) ? indexes.succeeded().total() : counted,
+        job.status().failed() + uncounted.failed().size() + failures,
         indexes, observed.backoff().after(newlySucceeded, newlyFailed));
   }
 
@@ -36,7 +37,7 @@ record Tally(
 
   /** Whether the job has what it wants; a queue of work, once its last pod has ended. */
   boolean isEnough(Job job) {
-    return succeeded >= job.completions().orElse(1);
+    return succeeded >= job.spec().completions().orElse(1);
   }
 
   /** Pods of this kind that are in no book yet. */
@@ -46,7 +47,7 @@ record Tally(
     return observed.pods().stream()
         .filter(observed::isTracked)
         .filter(pod -> !uids.contains(pod.uid()))
-        .filter(pod -> !job.isIndexed() || job.hasIndex(pod.index()))
+        .filter(pod -> !Jobs.isIndexed(job) || Jobs.hasIndex(job, pod.index()))
         .filter(kind)
         .toList();
   }

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.batch.v1.JobStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,15 +16,9 @@ record Uncounted(List<String> succeeded, List<String> failed) {
     failed = List.copyOf(failed);
   }
 
-  static Uncounted of(JsonNode status) {
-    var uncounted = status.path("uncountedTerminatedPods");
-    return new Uncounted(texts(uncounted.path("succeeded")), texts(uncounted.path("failed")));
-  }
-
-  private static List<String> texts(JsonNode array) {
-    var texts = new ArrayList<String>();
-    array.forEach(each -> texts.add(each.asText()));
-    return texts;
+  static Uncounted of(JobStatus status) {
+    var uncounted = status.uncountedTerminatedPods();
+    return new Uncounted(uncounted.succeeded(), uncounted.failed());
   }
 
   boolean isEmpty() {
@@ -53,16 +46,7 @@ record Uncounted(List<String> succeeded, List<String> failed) {
   }
 
   /** Empty lists are left out, the object is not. */
-  void writeTo(ObjectNode status) {
-    var object = status.putObject("uncountedTerminatedPods");
-    write(object, "succeeded", succeeded);
-    write(object, "failed", failed);
-  }
-
-  private static void write(ObjectNode object, String field, List<String> uids) {
-    if (!uids.isEmpty()) {
-      var array = object.putArray(field);
-      uids.forEach(array::add);
-    }
+  void writeTo(JobStatus status) {
+    status.editUncountedTerminatedPods().setSucceeded(succeeded).setFailed(failed).omitEmpty();
   }
 }

@@ -1,19 +1,16 @@
 package dev.keelson.orchestrator.controller.namespace;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.discovery.Discovery;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,8 +27,8 @@ public final class NamespaceController implements Controller {
   private static final Duration HEARSAY = Duration.ofSeconds(5);
 
   private final ApiClient client;
-  private final Indexer namespaces;
-  private final Indexer pods;
+  private final Lister<Namespace> namespaces;
+  private final Lister<Pod> pods;
   private final InstantSource clock;
   private final Duration settling;
 
@@ -41,8 +38,8 @@ public final class NamespaceController implements Controller {
 
   NamespaceController(ControllerContext context, Duration settling) {
     this.client = context.client();
-    this.namespaces = context.informers().of(ResourceTypes.NAMESPACES);
-    this.pods = context.informers().of(ResourceTypes.PODS);
+    this.namespaces = context.informers().of(Namespace.TYPE);
+    this.pods = context.informers().of(Pod.TYPE);
     this.clock = context.clock();
     this.settling = settling;
   }
@@ -54,57 +51,51 @@ public final class NamespaceController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.NAMESPACES,
-        namespace -> Metadata.isDeleting(namespace) ? Stream.of(ObjectKey.of(namespace)) : Stream.empty());
-    sources.on(ResourceTypes.PODS, pod -> lastOf(Metadata.namespace(pod)));
+    sources.on(Namespace.TYPE,
+        namespace -> namespace.isDeleting() ? Stream.of(ObjectKey.of(namespace)) : Stream.empty());
+    sources.on(Pod.TYPE, pod -> lastOf(pod.namespace()));
   }
 
   /** Namespaces mostly wait for their pods: that the last one is gone need not be found out by looking. */
   private Stream<ObjectKey> lastOf(String namespace) {
     var key = ObjectKey.of(namespace);
-    boolean empty = namespaces.get(key).filter(Metadata::isDeleting).isPresent()
+    boolean empty = namespaces.get(key).filter(Namespace::isDeleting).isPresent()
         && pods.inNamespace(namespace).isEmpty();
     return empty ? Stream.of(key) : Stream.empty();
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    var namespace = client.find(ResourceTypes.NAMESPACES, key).orElse(null);
-    if (namespace == null || !Metadata.isDeleting(namespace) || namespace.path("spec").path("finalizers").isEmpty()) {
+    var namespace = client.find(Namespace.TYPE, key).orElse(null);
+    if (namespace == null || !namespace.isDeleting() || namespace.spec().finalizers().isEmpty()) {
       return Outcome.SETTLED;
     }
     var early = Duration.between(clock.instant(), receivedByAll(namespace));
     return early.isPositive() ? Outcome.checkAgainAfter(early) : empty(key, namespace);
   }
 
-  private Instant receivedByAll(ObjectNode namespace) {
-    return Times.parse(Metadata.text(namespace, "deletionTimestamp")).plus(settling);
+  private Instant receivedByAll(Namespace namespace) {
+    return namespace.metadata().deletionTimestamp().orElseThrow().plus(settling);
   }
 
-  private Outcome empty(ObjectKey key, ObjectNode namespace) {
+  private Outcome empty(ObjectKey key, Namespace namespace) {
     var remains = NamespaceDeletion.pass(client, key.name(), Discovery.read(client));
     if (remains.isNothing()) {
       finish(key, namespace);
       return Outcome.SETTLED;
     }
-    var before = namespace.path("status").deepCopy();
-    var status = namespace.withObjectProperty("status");
-    var now = Times.seconds(clock.instant());
+    var before = namespace.status().copy();
+    var status = namespace.editStatus();
+    var now = clock.instant();
     NamespacePlan.conditions(remains).forEach(condition -> Conditions.put(status, condition, now));
     if (!status.equals(before)) {
-      client.updateStatus(ResourceTypes.NAMESPACES, namespace);
+      client.updateStatus(Namespace.TYPE, namespace);
     }
     return Outcome.checkAgainAfter(NamespacePlan.pause(remains));
   }
 
-  private void finish(ObjectKey key, ObjectNode namespace) {
-    var left = JsonNodeFactory.instance.arrayNode();
-    for (var finalizer : namespace.path("spec").path("finalizers")) {
-      if (!finalizer.asText().equals(FINALIZER)) {
-        left.add(finalizer);
-      }
-    }
-    namespace.withObjectProperty("spec").set("finalizers", left);
-    client.put(ResourceTypes.NAMESPACES, key, "finalize", namespace);
+  private void finish(ObjectKey key, Namespace namespace) {
+    namespace.spec().finalizers().removeIf(FINALIZER::equals);
+    client.put(Namespace.TYPE, key, "finalize", namespace);
   }
 }

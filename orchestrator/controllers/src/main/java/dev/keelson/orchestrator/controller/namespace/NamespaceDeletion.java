@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.namespace;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -10,8 +9,8 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.discovery.Discovery;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,14 +55,14 @@ final class NamespaceDeletion {
 
   private void empty(ResourceType type) {
     try {
-      var found = client.list(type, Selection.of(namespace)).items();
+      var found = list(type);
       if (found.isEmpty()) {
         return;
       }
       // One that may not go, as a webhook may say, does not hold the others back.
-      failures.addAll(found.stream().filter(object -> !Metadata.isDeleting(object)).limit(DELETIONS_PER_RESOURCE_MAX)
+      failures.addAll(found.stream().filter(object -> !object.isDeleting()).limit(DELETIONS_PER_RESOURCE_MAX)
           .flatMap(object -> refusal(type, object).stream()).toList().stream().limit(1).toList());
-      count(type, client.list(type, Selection.of(namespace)).items());
+      count(type, list(type));
     } catch (Refusal refusal) {
       failures.add(refusal.text());
     } catch (Unreachable unreachable) {
@@ -71,8 +70,12 @@ final class NamespaceDeletion {
     }
   }
 
+  private List<ApiObject> list(ResourceType type) {
+    return client.list(type, Selection.of(namespace)).items().stream().map(ApiObject::of).toList();
+  }
+
   /** Why the object could not be deleted; empty when it is on its way. */
-  private Optional<String> refusal(ResourceType type, ObjectNode object) {
+  private Optional<String> refusal(ResourceType type, ApiObject object) {
     try {
       client.deleteIfThere(type, ObjectKey.of(object), Deletion.background());
       return Optional.empty();
@@ -81,17 +84,17 @@ final class NamespaceDeletion {
     }
   }
 
-  private void count(ResourceType type, List<ObjectNode> left) {
+  private void count(ResourceType type, List<ApiObject> left) {
     if (left.isEmpty()) {
       return;
     }
     resources.put(type.plural() + "." + type.group(), left.size());
     for (var object : left) {
-      var held = Metadata.finalizers(object);
+      var held = object.metadata().finalizers();
       held.forEach(finalizer -> finalizers.merge(finalizer, 1, Integer::sum));
       wait(held.isEmpty() ? Duration.ZERO : FINALIZER_ESTIMATE);
       if (isPods(type)) {
-        wait(Duration.ofSeconds(object.path("metadata").path("deletionGracePeriodSeconds").asLong(0)));
+        wait(Duration.ofSeconds(object.metadata().deletionGracePeriodSeconds().orElse(0)));
       }
     }
   }

@@ -1,18 +1,23 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Taint;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import dev.keelson.orchestrator.types.core.v1.Toleration;
+import dev.keelson.orchestrator.types.resource.v1.Device;
+import dev.keelson.orchestrator.types.resource.v1.DeviceRequestAllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.view.ListView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,18 +33,18 @@ public final class DeviceTaintEvictionController implements Controller {
   private static final long SECONDS_MAX = Duration.ofDays(36_500).toSeconds();
 
   private final InstantSource clock;
-  private final Indexer pods;
-  private final Indexer claims;
-  private final Indexer slices;
+  private final Lister<Pod> pods;
+  private final Lister<ResourceClaim> claims;
+  private final Lister<ResourceSlice> slices;
   private final TaintDeletion deletion;
   /** The slices with a NoExecute taint, which are usually none. */
   private final Set<ObjectKey> tainted = ConcurrentHashMap.newKeySet();
 
   public DeviceTaintEvictionController(ControllerContext context) {
     clock = context.clock();
-    pods = context.informers().of(ResourceTypes.PODS);
-    claims = context.informers().of(ResourceTypes.RESOURCE_CLAIMS);
-    slices = context.informers().of(ResourceTypes.RESOURCE_SLICES);
+    pods = context.informers().of(Pod.TYPE);
+    claims = context.informers().of(ResourceClaim.TYPE);
+    slices = context.informers().of(ResourceSlice.TYPE);
     deletion = new TaintDeletion(context, "DeviceTaintManagerEviction", new Condition("DisruptionTarget", "True",
         "DeletionByDeviceTaintManager", "Device Taint manager: deleting due to NoExecute taint"));
   }
@@ -51,10 +56,10 @@ public final class DeviceTaintEvictionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.RESOURCE_CLAIMS);
-    sources.on(ResourceTypes.PODS, pod -> tainted.isEmpty() ? Stream.empty()
-        : PodClaims.names(pod).values().stream().map(name -> new ObjectKey(Metadata.namespace(pod), name)));
-    sources.on(ResourceTypes.RESOURCE_SLICES, (before, after) -> {
+    sources.onEach(ResourceClaim.TYPE);
+    sources.on(Pod.TYPE, pod -> tainted.isEmpty() ? Stream.empty()
+        : PodClaims.names(pod).values().stream().map(name -> new ObjectKey(pod.namespace(), name)));
+    sources.on(ResourceSlice.TYPE, (before, after) -> {
       if (after.filter(slice -> devices(slice).flatMap(device -> taints(device)).findAny().isPresent()).isPresent()) {
         tainted.add(ObjectKey.of(after.get()));
         claims.all().stream().filter(claim -> results(claim).anyMatch(result -> isOfPool(result, after.get())))
@@ -69,7 +74,7 @@ public final class DeviceTaintEvictionController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     var claim = claims.get(key);
     var consumers = claim.stream().flatMap(this::consumers).toList();
-    var nodes = consumers.stream().map(Pods::nodeName).toList();
+    var nodes = consumers.stream().map(pod -> pod.spec().nodeName()).toList();
     var end = claim.stream().flatMap(DeviceTaintEvictionController::results).flatMap(result -> ends(result, nodes))
         .min(Comparator.naturalOrder());
     var now = clock.instant();
@@ -82,54 +87,53 @@ public final class DeviceTaintEvictionController implements Controller {
     return Outcome.SETTLED;
   }
 
-  private Stream<ObjectNode> consumers(ObjectNode claim) {
-    return claim.path("status").path("reservedFor").valueStream()
-        .flatMap(each -> pods.get(new ObjectKey(Metadata.namespace(claim), each.path("name").asText())).stream())
-        .filter(pod -> PodClaims.isReserved(claim, pod) && Pods.isActive(pod) && !Pods.nodeName(pod).isEmpty());
+  private Stream<Pod> consumers(ResourceClaim claim) {
+    return claim.status().reservedFor().stream()
+        .flatMap(each -> pods.get(new ObjectKey(claim.namespace(), each.name())).stream())
+        .filter(pod -> PodClaims.isReserved(claim, pod) && Pods.isActive(pod) && !pod.spec().nodeName().isEmpty());
   }
 
   /** For each taint of an allocated device, when the claim stops tolerating it. */
-  private Stream<Instant> ends(JsonNode result, List<String> nodes) {
+  private Stream<Instant> ends(DeviceRequestAllocationResult result, List<String> nodes) {
+    var tolerations = new ListView<>(result.tolerations().json(), Toleration.VALUES);
     return tainted.stream().flatMap(key -> slices.get(key).stream())
         .filter(slice -> isOfPool(result, slice) && isForNodes(slice, nodes) && isCurrent(slice, result, nodes))
         .flatMap(DeviceTaintEvictionController::devices)
-        .filter(device -> device.path("name").equals(result.path("device")))
+        .filter(device -> device.name().equals(result.device()))
         .flatMap(DeviceTaintEvictionController::taints)
-        .flatMap(taint -> EvictionPlan.tolerated(result.path("tolerations"), taint).stream()
+        .flatMap(taint -> EvictionPlan.tolerated(tolerations, taint).stream()
             .mapToObj(seconds -> seconds == 0 ? Instant.EPOCH
-                : Instant.parse(taint.timeAdded()).plusSeconds(Math.min(seconds, SECONDS_MAX))));
+                : taint.timeAdded().orElseThrow().plusSeconds(Math.min(seconds, SECONDS_MAX))));
   }
 
   /** Only the slices with the highest generation describe a pool. */
-  private boolean isCurrent(JsonNode slice, JsonNode result, List<String> nodes) {
-    long generation = slice.at("/spec/pool/generation").asLong();
+  private boolean isCurrent(ResourceSlice slice, DeviceRequestAllocationResult result, List<String> nodes) {
+    long generation = slice.spec().pool().generation();
     return slices.all().stream().filter(other -> isForNodes(other, nodes))
-        .noneMatch(other -> isOfPool(result, other) && other.at("/spec/pool/generation").asLong() > generation);
+        .noneMatch(other -> isOfPool(result, other) && other.spec().pool().generation() > generation);
   }
 
   /** What another node publishes under the same pool name says nothing about the devices of these nodes. */
-  private static boolean isForNodes(JsonNode slice, List<String> nodes) {
-    var node = slice.at("/spec/nodeName").asText("");
+  private static boolean isForNodes(ResourceSlice slice, List<String> nodes) {
+    var node = slice.spec().nodeName().orElse("");
     return node.isEmpty() || nodes.contains(node);
   }
 
-  private static boolean isOfPool(JsonNode result, JsonNode slice) {
-    return result.path("driver").equals(slice.at("/spec/driver"))
-        && result.path("pool").equals(slice.at("/spec/pool/name"));
+  private static boolean isOfPool(DeviceRequestAllocationResult result, ResourceSlice slice) {
+    return result.driver().equals(slice.spec().driver()) && result.pool().equals(slice.spec().pool().name());
   }
 
-  private static Stream<JsonNode> results(JsonNode claim) {
-    return claim.at("/status/allocation/devices/results").valueStream();
+  private static Stream<DeviceRequestAllocationResult> results(ResourceClaim claim) {
+    return claim.status().allocation().devices().results().stream();
   }
 
-  private static Stream<JsonNode> devices(JsonNode slice) {
-    return slice.at("/spec/devices").valueStream();
+  private static Stream<Device> devices(ResourceSlice slice) {
+    return slice.spec().devices().stream();
   }
 
-  private static Stream<Taint> taints(JsonNode device) {
-    return device.path("taints").valueStream()
-        .map(taint -> new Taint(taint.path("key").asText(), taint.path("value").asText(""),
-            taint.path("effect").asText(), taint.path("timeAdded").asText("")))
-        .filter(taint -> taint.effect().equals(Taint.NO_EXECUTE));
+  /** Taints and tolerations of devices have the same fields and rules as those of nodes. */
+  private static Stream<Taint> taints(Device device) {
+    return device.taints().stream().map(taint -> Taint.of(taint.json()))
+        .filter(taint -> taint.effect() == TaintEffect.NO_EXECUTE);
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +11,7 @@ final class EvictionPace {
   private final Map<String, Instant> last = new ConcurrentHashMap<>();
 
   /** Takes the right to evict one node of its zone, if there is one now. */
-  boolean mayEvict(JsonNode node, ZoneStates zones, Instant now) {
+  boolean mayEvict(Node node, ZoneStates zones, Instant now) {
     var zone = ZoneStates.name(node);
     var interval = zones.evictionInterval(zone);
     if (interval.isEmpty()) {

@@ -1,7 +1,10 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Taint;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import dev.keelson.orchestrator.types.core.v1.Toleration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,10 +21,10 @@ final class EvictionPlan {
   private EvictionPlan() {}
 
   /** How long a pod may stay: with several taints, as long as it tolerates all of them. */
-  static Stay stay(JsonNode pod, List<Taint> taints, Sightings seen) {
+  static Stay stay(Pod pod, List<Taint> taints, Sightings seen) {
     Stay stay = new Stay.ForEver();
     for (var taint : taints) {
-      var seconds = tolerated(pod.path("spec").path("tolerations"), taint);
+      var seconds = tolerated(pod.spec().tolerations(), taint);
       if (seconds.isPresent()) {
         var end = seen.since(taint).plusSeconds(seconds.getAsLong());
         if (!(stay instanceof Stay.Until(var earlier)) || end.isBefore(earlier)) {
@@ -33,25 +36,25 @@ final class EvictionPlan {
   }
 
   /** The taints by which pods have to go. A node that is ready again is not down, though it may still be called so. */
-  static List<Taint> taints(JsonNode node) {
-    if (node.path("spec").path("taints").isEmpty()) {
+  static List<Taint> taints(Node node) {
+    if (node.spec().taints().isEmpty()) {
       return List.of();
     }
-    boolean ready = Conditions.isTrue(node, "Ready");
-    return Taint.all(node).stream()
-        .filter(taint -> taint.effect().equals(Taint.NO_EXECUTE) && !(ready && taint.isOfNodeDown()))
+    boolean ready = node.status().isTrue("Ready");
+    return node.spec().taints().stream()
+        .filter(taint -> taint.effect() == TaintEffect.NO_EXECUTE && !(ready && Taints.isOfNodeDown(taint)))
         .toList();
   }
 
   /** For how many seconds; 0 if the taint is not tolerated, empty if it is tolerated without limit. */
-  static OptionalLong tolerated(JsonNode tolerations, Taint taint) {
+  static OptionalLong tolerated(List<Toleration> tolerations, Taint taint) {
     boolean found = false;
     long least = Long.MAX_VALUE;
     for (var toleration : tolerations) {
-      if (taint.isToleratedBy(toleration)) {
+      if (Taints.tolerates(toleration, taint)) {
         found = true;
-        if (toleration.hasNonNull("tolerationSeconds")) {
-          least = Math.min(least, Math.max(0, toleration.path("tolerationSeconds").asLong()));
+        if (toleration.hasTolerationSeconds()) {
+          least = Math.min(least, Math.max(0, toleration.tolerationSeconds().orElseThrow()));
         }
       }
     }

@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,13 +20,12 @@ record Heartbeat(String reported, String renewed, Instant since) {
    *
    * @param before the previous result; empty at the first check
    */
-  static Heartbeat observe(Optional<Heartbeat> before, JsonNode node, Optional<ObjectNode> lease, Instant now) {
-    var reported = Conditions.find(node, "Ready").map(ready -> ready.path("lastHeartbeatTime").asText("")).orElse("");
-    var renewed = lease.<JsonNode>map(each -> each).orElse(MissingNode.getInstance())
-        .path("spec").path("renewTime").asText("");
+  static Heartbeat observe(Optional<Heartbeat> before, Node node, Optional<Lease> lease, Instant now) {
+    var reported = node.status().condition("Ready").map(NodeCondition::lastHeartbeatTimeText).orElse("");
+    var renewed = lease.orElse(Lease.ABSENT).spec().renewTimeText();
     if (before.isEmpty()) {
       // One that has never reported had its time since it was made.
-      var since = reported.isEmpty() && renewed.isEmpty() ? Pods.created(node).orElse(now) : now;
+      var since = reported.isEmpty() && renewed.isEmpty() ? node.metadata().creationTimestamp().orElse(now) : now;
       return new Heartbeat(reported, renewed, since);
     }
     var known = before.get();

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -18,13 +18,13 @@ final class Heartbeats {
   private static final String LEASES = "kube-node-lease";
   private static final ZoneStates NEVER = new ZoneStates(Map.of(), Instant.MIN);
 
-  private final Indexer nodes;
-  private final Indexer leases;
+  private final Lister<Node> nodes;
+  private final Lister<Lease> leases;
   private final Map<ObjectKey, Heartbeat> byNode = new ConcurrentHashMap<>();
   private final ReentrantLock counting = new ReentrantLock();
   private volatile ZoneStates zones = NEVER;
 
-  Heartbeats(Indexer nodes, Indexer leases) {
+  Heartbeats(Lister<Node> nodes, Lister<Lease> leases) {
     this.nodes = nodes;
     this.leases = leases;
   }
@@ -34,7 +34,7 @@ final class Heartbeats {
   }
 
   /** Whether there has been no heartbeat of a node for too long. */
-  boolean isSilent(ObjectNode node, Instant now) {
+  boolean isSilent(Node node, Instant now) {
     var key = ObjectKey.of(node);
     return byNode.compute(key, (_, before) -> Heartbeat.observe(
         Optional.ofNullable(before), node, leases.get(new ObjectKey(LEASES, key.name())), now)).isSilent(now);
@@ -52,8 +52,7 @@ final class Heartbeats {
     try {
       if (!isRecent(now)) {
         forgiveOwnAbsence(now);
-        zones = ZoneStates.count(
-            nodes.all(), node -> !isSilent(node, now) && Conditions.isTrue(node, "Ready"), now);
+        zones = ZoneStates.count(nodes.all(), node -> !isSilent(node, now) && node.status().isTrue("Ready"), now);
       }
       return zones;
     } finally {

@@ -1,20 +1,17 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +39,7 @@ public final class NodeAddressesController implements Controller {
 
   private final ApiClient client;
   private final EventRecorder events;
-  private final Indexer nodes;
+  private final Lister<Node> nodes;
   private final List<CidrSet> sets;
   private final List<String> ranges;
   private final ClusterNetwork network;
@@ -62,7 +59,7 @@ public final class NodeAddressesController implements Controller {
     this.network = network;
     this.client = context.client();
     this.events = context.events();
-    this.nodes = context.informers().of(ResourceTypes.NODES);
+    this.nodes = context.informers().of(Node.TYPE);
     this.sets = sets(clusterCidrs, serviceCidrs);
     this.ranges = Stream.of(clusterCidrs.split(",", -1)).map(String::strip).toList();
   }
@@ -106,7 +103,7 @@ public final class NodeAddressesController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.NODES);
+    sources.onEach(Node.TYPE);
   }
 
   /** Two workers could give one part twice. */
@@ -132,23 +129,27 @@ public final class NodeAddressesController implements Controller {
   }
 
   /** A node with networks from elsewhere gets no annotation: somebody else allocates them, from an unknown range. */
-  private void annotate(ObjectKey key, ObjectNode node) {
+  private void annotate(ObjectKey key, Node node) {
     boolean inside = given.getOrDefault(key, List.of()).stream().allMatch(cidr -> IpSyntax.network(cidr).isEmpty()
         && ranges.stream().anyMatch(range -> range.equals(cidr) || IpSyntax.contains(range, cidr)));
     var wanted = inside ? String.join(",", ranges) : "";
-    if (!node.path("metadata").path("annotations").path(CLUSTER_CIDR).asText("").equals(wanted)) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.putObject("metadata").put("uid", Metadata.uid(node)).putObject("annotations")
-          .put(CLUSTER_CIDR, inside ? wanted : null);
-      client.patch(ResourceTypes.NODES, key, Patch.strategic(body));
+    if (!node.annotation(CLUSTER_CIDR).equals(wanted)) {
+      var body = Node.empty();
+      var annotations = body.editMetadata().setUid(node.uid()).editAnnotations();
+      if (inside) {
+        annotations.put(CLUSTER_CIDR, wanted);
+      } else {
+        annotations.putNull(CLUSTER_CIDR);
+      }
+      client.patch(Node.TYPE, key, Patch.strategic(body));
     }
   }
 
   /** Whether the node has addresses. */
-  private boolean keep(ObjectNode node) {
-    var spec = node.path("spec");
-    var cidrs = Stream.concat(spec.path("podCIDRs").valueStream(), Stream.of(spec.path("podCIDR")))
-        .map(cidr -> cidr.asText("")).filter(cidr -> !cidr.isEmpty()).distinct().toList();
+  private boolean keep(Node node) {
+    var spec = node.spec();
+    var cidrs = Stream.concat(spec.podCIDRs().stream(), Stream.of(spec.podCIDR()))
+        .filter(cidr -> !cidr.isEmpty()).distinct().toList();
     if (!cidrs.isEmpty()) {
       sets.forEach(set -> cidrs.forEach(set::occupy));
       given.put(ObjectKey.of(node), cidrs);
@@ -173,7 +174,7 @@ public final class NodeAddressesController implements Controller {
     return taken;
   }
 
-  private Outcome assign(ObjectKey key, ObjectNode node) {
+  private Outcome assign(ObjectKey key, Node node) {
     var cidrs = given.computeIfAbsent(key, _ -> take());
     if (cidrs.isEmpty()) {
       given.remove(key);
@@ -181,11 +182,11 @@ public final class NodeAddressesController implements Controller {
           "Node %s status is now: CIDRNotAvailable".formatted(key.name()));
       return Outcome.checkAgainAfter(UNTIL_NODES_LEAVE);
     }
-    var body = JsonNodeFactory.instance.objectNode();
-    body.putObject("metadata").put("uid", Metadata.uid(node)).putObject("annotations")
-        .put(CLUSTER_CIDR, String.join(",", ranges)).setAll(network.changedAnnotations(node));
-    cidrs.forEach(body.putObject("spec").put("podCIDR", cidrs.getFirst()).putArray("podCIDRs")::add);
-    client.patch(ResourceTypes.NODES, key, Patch.strategic(body));
+    var body = Node.empty();
+    body.editMetadata().setUid(node.uid()).setAnnotations(network.changedAnnotations(node))
+        .editAnnotations().put(CLUSTER_CIDR, String.join(",", ranges));
+    body.editSpec().setPodCIDR(cidrs.getFirst()).setPodCIDRs(cidrs);
+    client.patch(Node.TYPE, key, Patch.strategic(body));
     return Outcome.SETTLED;
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import java.time.Instant;
 import java.util.List;
 
 /** Computes the conditions of a node that does not report. */
@@ -13,21 +13,17 @@ final class NodeHealthPlan {
 
   private NodeHealthPlan() {}
 
-  /**
-   * The node, with all that it should report unknown.
-   *
-   * @param now RFC 3339
-   */
-  static ObjectNode silent(ObjectNode node, String now) {
-    var silent = node.deepCopy();
-    var status = silent.withObjectProperty("status");
+  /** The node, with all that it should report unknown. */
+  static Node silent(Node node, Instant now) {
+    var silent = node.copy();
+    var status = silent.editStatus();
     for (var type : REPORTED) {
-      var known = Conditions.find(node, type);
+      var known = node.status().condition(type);
       if (known.isEmpty()) {
         Conditions.put(status, new Condition(type, "Unknown", "NodeStatusNeverUpdated",
             "Kubelet never posted node status."), now)
-            .put("lastHeartbeatTime", Metadata.text(node, "creationTimestamp"));
-      } else if (!known.get().path("status").asText().equals("Unknown")) {
+            .setLastHeartbeatTimeText(node.metadata().creationTimestampText());
+      } else if (!known.get().status().equals("Unknown")) {
         Conditions.put(status, new Condition(type, "Unknown", "NodeStatusUnknown",
             "Kubelet stopped posting node status."), now);
       }

@@ -1,22 +1,18 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.node.NodeTaintPlan.Eviction;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
@@ -28,7 +24,7 @@ public final class NodeLifecycleController implements Controller {
   private final ApiClient client;
   private final EventRecorder events;
   private final InstantSource clock;
-  private final Indexer nodes;
+  private final Lister<Node> nodes;
   private final UnreadyPods pods;
   private final Heartbeats heartbeats;
   private final EvictionPace pace = new EvictionPace();
@@ -38,8 +34,8 @@ public final class NodeLifecycleController implements Controller {
     this.client = context.client();
     this.events = context.events();
     this.clock = context.clock();
-    this.nodes = context.informers().of(ResourceTypes.NODES);
-    this.heartbeats = new Heartbeats(nodes, context.informers().of(ResourceTypes.LEASES));
+    this.nodes = context.informers().of(Node.TYPE);
+    this.heartbeats = new Heartbeats(nodes, context.informers().of(Lease.TYPE));
     this.pods = new UnreadyPods(context);
   }
 
@@ -50,7 +46,7 @@ public final class NodeLifecycleController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.NODES);
+    sources.onEach(Node.TYPE);
     sources.every(Limits.MONITOR_PERIOD, this::suspects);
   }
 
@@ -58,7 +54,7 @@ public final class NodeLifecycleController implements Controller {
   private Stream<ObjectKey> suspects() {
     var now = clock.instant();
     var _ = heartbeats.zones(now); // also notices that this process is running
-    return nodes.all().stream().filter(node -> heartbeats.isSilent(node, now) || !Conditions.isTrue(node, "Ready"))
+    return nodes.all().stream().filter(node -> heartbeats.isSilent(node, now) || !node.status().isTrue("Ready"))
         .map(ObjectKey::of);
   }
 
@@ -84,29 +80,31 @@ public final class NodeLifecycleController implements Controller {
     return Outcome.SETTLED;
   }
 
-  private ObjectNode silence(ObjectNode node, Instant now) {
-    var silent = NodeHealthPlan.silent(node, Times.seconds(now));
+  private Node silence(Node node, Instant now) {
+    var silent = NodeHealthPlan.silent(node, now);
     if (silent.equals(node)) {
       return node;
     }
-    if (Conditions.isTrue(node, "Ready")) {
+    if (node.status().isTrue("Ready")) {
       events.record(node, EventType.NORMAL, "NodeNotReady",
-          "Node %s status is now: NodeNotReady".formatted(Metadata.name(node)));
+          "Node %s status is now: NodeNotReady".formatted(node.name()));
     }
-    return client.updateStatus(ResourceTypes.NODES, silent);
+    return client.updateStatus(Node.TYPE, silent);
   }
 
-  private void taint(ObjectNode node, ZoneStates zones, Instant now) {
+  private void taint(Node node, ZoneStates zones, Instant now) {
     var eviction = NodeTaintPlan.isDown(node) ? eviction(node, zones, now) : Eviction.STOP;
-    var wanted = NodeTaintPlan.taints(node, eviction, Times.seconds(now));
-    if (!wanted.equals(Taint.all(node))) {
-      var spec = JsonNodeFactory.instance.objectNode();
-      spec.set("taints", Taint.tree(wanted));
-      patch(node, "spec", spec);
+    var wanted = NodeTaintPlan.taints(node, eviction, now);
+    if (!wanted.equals(node.spec().taints())) {
+      // Only if the node is still the one that was looked at.
+      var body = Node.empty();
+      body.editMetadata().setResourceVersion(node.metadata().resourceVersion());
+      body.editSpec().setTaints(wanted);
+      client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(body));
     }
   }
 
-  private Eviction eviction(ObjectNode node, ZoneStates zones, Instant now) {
+  private Eviction eviction(Node node, ZoneStates zones, Instant now) {
     if (zones.areAllDisrupted()) {
       return Eviction.STOP;
     }
@@ -114,29 +112,17 @@ public final class NodeLifecycleController implements Controller {
   }
 
   /** Old names of labels that are still asked for. */
-  private void label(ObjectNode node) {
-    var labels = node.path("metadata").path("labels");
-    var missing = JsonNodeFactory.instance.objectNode();
+  private void label(Node node) {
+    var labels = node.metadata().labels();
+    var body = Node.empty();
     for (var name : new String[] {"os", "arch"}) {
-      var value = labels.path("kubernetes.io/" + name);
-      if (value.isTextual() && !value.equals(labels.path("beta.kubernetes.io/" + name))) {
-        missing.set("beta.kubernetes.io/" + name, value);
+      var value = labels.get("kubernetes.io/" + name);
+      if (value != null && !value.equals(labels.get("beta.kubernetes.io/" + name))) {
+        body.editMetadata().editLabels().put("beta.kubernetes.io/" + name, value);
       }
     }
-    if (!missing.isEmpty()) {
-      var metadata = JsonNodeFactory.instance.objectNode();
-      metadata.set("labels", missing);
-      var body = JsonNodeFactory.instance.objectNode();
-      body.set("metadata", metadata);
-      client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(body));
+    if (!body.isEmpty()) {
+      client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(body));
     }
-  }
-
-  /** Only if the node is still the one that was looked at. */
-  private void patch(ObjectNode node, String field, ObjectNode value) {
-    var body = JsonNodeFactory.instance.objectNode();
-    body.putObject("metadata").put("resourceVersion", Metadata.resourceVersion(node));
-    body.set(field, value);
-    client.patch(ResourceTypes.NODES, ObjectKey.of(node), Patch.merge(body));
   }
 }

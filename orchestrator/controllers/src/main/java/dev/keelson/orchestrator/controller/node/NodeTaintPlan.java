@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Taint;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ final class NodeTaintPlan {
       "PIDPressure", "node.kubernetes.io/pid-pressure",
       "NetworkUnavailable", "node.kubernetes.io/network-unavailable");
 
-  private static final Set<String> OWN = Set.of(Taint.NOT_READY, Taint.UNREACHABLE, UNSCHEDULABLE,
+  private static final Set<String> OWN = Set.of(Taints.NOT_READY, Taints.UNREACHABLE, UNSCHEDULABLE,
       "node.kubernetes.io/memory-pressure", "node.kubernetes.io/disk-pressure", "node.kubernetes.io/pid-pressure",
       "node.kubernetes.io/network-unavailable");
 
@@ -39,12 +41,11 @@ final class NodeTaintPlan {
    * The node's taints as they should be.
    *
    * @param eviction what is allowed to a node that should lose its pods
-   * @param now RFC 3339
    */
-  static List<Taint> taints(JsonNode node, Eviction eviction, String now) {
-    var there = Taint.all(node);
+  static List<Taint> taints(Node node, Eviction eviction, Instant now) {
+    var there = node.spec().taints();
     var wanted = new LinkedHashMap<String, Taint>();
-    noSchedule(node).forEach(key -> put(wanted, new Taint(key, "", Taint.NO_SCHEDULE, now)));
+    noSchedule(node).forEach(key -> put(wanted, key, TaintEffect.NO_SCHEDULE, now));
     var evicting = evicting(node);
     boolean allowed = switch (eviction) {
       case BEGIN -> true;
@@ -52,7 +53,7 @@ final class NodeTaintPlan {
       case STOP -> false;
     };
     if (!evicting.isEmpty() && allowed) {
-      put(wanted, new Taint(evicting, "", Taint.NO_EXECUTE, now));
+      put(wanted, evicting, TaintEffect.NO_EXECUTE, now);
     }
     var taints = new ArrayList<Taint>();
     for (var taint : there) {
@@ -67,50 +68,51 @@ final class NodeTaintPlan {
   }
 
   /** Whether the node should lose its pods. */
-  static boolean isDown(JsonNode node) {
+  static boolean isDown(Node node) {
     return !evicting(node).isEmpty();
   }
 
   /** Whether it is losing them. */
-  static boolean isEvicting(JsonNode node) {
-    return Taint.all(node).stream().anyMatch(Taint::isOfNodeDown);
+  static boolean isEvicting(Node node) {
+    return node.spec().taints().stream().anyMatch(Taints::isOfNodeDown);
   }
 
-  private static List<String> noSchedule(JsonNode node) {
+  private static List<String> noSchedule(Node node) {
     var keys = new ArrayList<String>();
-    for (var condition : node.path("status").path("conditions")) {
-      var type = condition.path("type").asText();
-      var status = condition.path("status").asText();
+    for (var condition : node.status().conditions()) {
+      var type = condition.type();
+      var status = condition.status();
       var bad = status.equals("True") ? OF_CONDITION.getOrDefault(type, "") : "";
       var key = type.equals("Ready") ? key(status) : bad;
       if (!key.isEmpty()) {
         keys.add(key);
       }
     }
-    if (node.path("spec").path("unschedulable").asBoolean(false)) {
+    if (node.spec().unschedulable()) {
       keys.add(UNSCHEDULABLE);
     }
     return keys;
   }
 
   /** The key by which pods are sent away; empty when they may stay. A node without the condition never reported. */
-  private static String evicting(JsonNode node) {
-    return Conditions.find(node, "Ready").map(ready -> key(ready.path("status").asText())).orElse("");
+  private static String evicting(Node node) {
+    return node.status().condition("Ready").map(ready -> key(ready.status())).orElse("");
   }
 
   private static String key(String ready) {
     return switch (ready) {
-      case "False" -> Taint.NOT_READY;
-      case "Unknown" -> Taint.UNREACHABLE;
+      case "False" -> Taints.NOT_READY;
+      case "Unknown" -> Taints.UNREACHABLE;
       default -> "";
     };
   }
 
   private static boolean isOwn(Taint taint) {
-    return (taint.effect().equals(Taint.NO_SCHEDULE) && OWN.contains(taint.key())) || taint.isOfNodeDown();
+    return (taint.effect() == TaintEffect.NO_SCHEDULE && OWN.contains(taint.key())) || Taints.isOfNodeDown(taint);
   }
 
-  private static void put(Map<String, Taint> wanted, Taint taint) {
+  private static void put(Map<String, Taint> wanted, String key, TaintEffect effect, Instant now) {
+    var taint = Taint.empty().setKey(key).setEffect(effect).setTimeAdded(now);
     wanted.put(id(taint), taint);
   }
 

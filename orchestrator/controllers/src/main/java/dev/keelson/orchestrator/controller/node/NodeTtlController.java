@@ -1,15 +1,14 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 
 /** Tells nodes how long they may cache objects: the more nodes, the longer. */
@@ -23,11 +22,11 @@ public final class NodeTtlController implements Controller {
   private record Step(int nodesMin, int nodesMax, int seconds) {}
 
   private final ApiClient client;
-  private final Indexer nodes;
+  private final Lister<Node> nodes;
 
   public NodeTtlController(ControllerContext context) {
     this.client = context.client();
-    this.nodes = context.informers().of(ResourceTypes.NODES);
+    this.nodes = context.informers().of(Node.TYPE);
   }
 
   @Override
@@ -37,18 +36,18 @@ public final class NodeTtlController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.NODES);
+    sources.onEach(Node.TYPE);
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     nodes.get(key).ifPresent(node -> {
-      var now = node.path("metadata").path("annotations").path(ANNOTATION).asText("");
+      var now = node.annotation(ANNOTATION);
       var wanted = String.valueOf(seconds(nodes.all().size(), now));
       if (!now.equals(wanted)) {
-        var body = JsonNodeFactory.instance.objectNode();
-        body.putObject("metadata").putObject("annotations").put(ANNOTATION, wanted);
-        client.patch(ResourceTypes.NODES, key, Patch.merge(body));
+        var body = Node.empty();
+        body.editMetadata().editAnnotations().put(ANNOTATION, wanted);
+        client.patch(Node.TYPE, key, Patch.merge(body));
       }
     });
     return Outcome.SETTLED;

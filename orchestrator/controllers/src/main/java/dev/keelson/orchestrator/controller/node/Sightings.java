@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Taint;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +20,8 @@ record Sightings(String pod, Map<String, Instant> byTaint) {
   }
 
   /** Looks again: what was there before keeps its time. */
-  static Sightings of(Optional<Sightings> before, JsonNode pod, List<Taint> taints, Instant now) {
-    var uid = Metadata.uid(pod);
+  static Sightings of(Optional<Sightings> before, Pod pod, List<Taint> taints, Instant now) {
+    var uid = pod.uid();
     var known = before.filter(it -> it.pod.equals(uid)).map(Sightings::byTaint).orElse(Map.of());
     var seen = new HashMap<String, Instant>();
     taints.forEach(taint -> seen.put(id(taint), known.getOrDefault(id(taint), now)));
@@ -34,6 +34,6 @@ record Sightings(String pod, Map<String, Instant> byTaint) {
 
   /** A node that was not ready and is now unreachable has been down all the time. */
   private static String id(Taint taint) {
-    return taint.isOfNodeDown() ? "" : taint.key() + "=" + taint.value();
+    return Taints.isOfNodeDown(taint) ? "" : taint.key() + "=" + taint.value();
   }
 }

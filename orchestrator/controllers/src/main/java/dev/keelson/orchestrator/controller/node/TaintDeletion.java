@@ -1,17 +1,14 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /**
  * Deletes a pod because of a NoExecute taint.
@@ -20,20 +17,19 @@ import dev.keelson.orchestrator.value.Times;
  * @param condition the pod's {@code DisruptionTarget}
  */
 record TaintDeletion(ControllerContext context, String eventReason, Condition condition) {
-  void delete(ObjectNode pod) {
+  void delete(Pod pod) {
     var key = ObjectKey.of(pod);
     var client = context.client();
     context.events().record(pod, EventType.NORMAL, eventReason, "Marking for deletion Pod " + key);
     try {
-      var live = client.get(ResourceTypes.PODS, key);
-      if (!Metadata.uid(live).equals(Metadata.uid(pod))) {
+      var live = client.get(Pod.TYPE, key);
+      if (!live.uid().equals(pod.uid())) {
         return; // its successor under the same name, of which nothing was decided
       }
-      var written =
-          Conditions.put(live.withObjectProperty("status"), condition, Times.seconds(context.clock().instant()));
+      var written = Conditions.put(live.editStatus(), condition, context.clock().instant());
       Conditions.observe(written, live);
-      client.updateStatus(ResourceTypes.PODS, live);
-      client.delete(ResourceTypes.PODS, key, Deletion.usual().ifUid(Metadata.uid(pod)));
+      client.updateStatus(Pod.TYPE, live);
+      client.delete(Pod.TYPE, key, Deletion.usual().ifUid(pod.uid()));
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.NOT_FOUND) {
         throw refusal;

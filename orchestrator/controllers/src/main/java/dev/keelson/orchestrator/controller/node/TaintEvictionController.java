@@ -1,19 +1,17 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.node.EvictionPlan.Stay;
 import dev.keelson.orchestrator.controller.pods.Condition;
-import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -26,8 +24,8 @@ public final class TaintEvictionController implements Controller {
   private final TaintDeletion deletion;
   private final EventRecorder events;
   private final InstantSource clock;
-  private final Indexer pods;
-  private final Indexer nodes;
+  private final Lister<Pod> pods;
+  private final Lister<Node> nodes;
 
   /** Pods that have to be evicted later. */
   private final Map<ObjectKey, Sightings> waiting = new ConcurrentHashMap<>();
@@ -37,8 +35,8 @@ public final class TaintEvictionController implements Controller {
         "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint"));
     this.events = context.events();
     this.clock = context.clock();
-    this.pods = context.informers().of(ResourceTypes.PODS);
-    this.nodes = context.informers().of(ResourceTypes.NODES);
+    this.pods = context.informers().of(Pod.TYPE);
+    this.nodes = context.informers().of(Node.TYPE);
   }
 
   @Override
@@ -48,27 +46,27 @@ public final class TaintEvictionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.PODS, pod -> concerns(pod) ? Stream.of(ObjectKey.of(pod)) : Stream.empty());
-    sources.on(ResourceTypes.NODES, (before, after) -> {
+    sources.on(Pod.TYPE, pod -> concerns(pod) ? Stream.of(ObjectKey.of(pod)) : Stream.empty());
+    sources.on(Node.TYPE, (before, after) -> {
       if (after.isPresent() && !before.map(EvictionPlan::taints).equals(after.map(EvictionPlan::taints))) {
-        pods.onNode(Metadata.name(after.get())).stream().map(ObjectKey::of).forEach(sources::wake);
+        pods.onNode(after.get().name()).stream().map(ObjectKey::of).forEach(sources::wake);
       }
     });
   }
 
   /** Most pods are on nodes without such taints. */
-  private boolean concerns(ObjectNode pod) {
+  private boolean concerns(Pod pod) {
     return waiting.containsKey(ObjectKey.of(pod))
         || node(pod).filter(node -> !EvictionPlan.taints(node).isEmpty()).isPresent();
   }
 
-  private Optional<ObjectNode> node(ObjectNode pod) {
-    return nodes.get(ObjectKey.of(Pods.nodeName(pod)));
+  private Optional<Node> node(Pod pod) {
+    return nodes.get(ObjectKey.of(pod.spec().nodeName()));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    var pod = pods.get(key).filter(each -> !Metadata.isDeleting(each));
+    var pod = pods.get(key).filter(each -> !each.isDeleting());
     var node = pod.flatMap(this::node);
     if (node.isEmpty()) {
       waiting.remove(key);

@@ -1,19 +1,17 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +21,7 @@ final class UnreadyPods {
   private final ApiClient client;
   private final EventRecorder events;
   private final InstantSource clock;
-  private final Indexer pods;
+  private final Lister<Pod> pods;
 
   /** Since when the node was not ready when its pods were last marked; after that, its kubelet has the word again. */
   private final Map<String, String> marked = new ConcurrentHashMap<>();
@@ -32,21 +30,21 @@ final class UnreadyPods {
     this.client = context.client();
     this.events = context.events();
     this.clock = context.clock();
-    this.pods = context.informers().of(ResourceTypes.PODS);
+    this.pods = context.informers().of(Pod.TYPE);
   }
 
   void forget(String node) {
     marked.remove(node);
   }
 
-  void follow(ObjectNode node) {
-    var name = Metadata.name(node);
-    var ready = Conditions.find(node, "Ready");
-    if (ready.isEmpty() || ready.get().path("status").asText().equals("True")) {
+  void follow(Node node) {
+    var name = node.name();
+    var ready = node.status().condition("Ready");
+    if (ready.isEmpty() || ready.get().isTrue()) {
       marked.remove(name);
       return;
     }
-    var since = ready.get().path("lastTransitionTime").asText("");
+    var since = ready.get().lastTransitionTimeText();
     if (since.equals(marked.get(name))) {
       return;
     }
@@ -54,15 +52,15 @@ final class UnreadyPods {
     marked.put(name, since);
   }
 
-  private void mark(ObjectNode pod) {
-    var desired = pod.deepCopy();
-    var ready = Conditions.find(pod, "Ready").orElseThrow();
-    var condition = Conditions.put(desired.withObjectProperty("status"), new Condition("Ready", "False",
-        ready.path("reason").asText(""), ready.path("message").asText("")), Times.seconds(clock.instant()));
+  private void mark(Pod pod) {
+    var desired = pod.copy();
+    var ready = pod.status().condition("Ready").orElseThrow();
+    var condition = Conditions.put(desired.editStatus(), new Condition("Ready", "False",
+        ready.reason(), ready.message()), clock.instant());
     Conditions.observe(condition, pod);
     events.record(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
     try {
-      client.updateStatus(ResourceTypes.PODS, desired);
+      client.updateStatus(Pod.TYPE, desired);
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.NOT_FOUND) {
         throw refusal;

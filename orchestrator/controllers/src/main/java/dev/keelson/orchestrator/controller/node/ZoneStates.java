@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -32,11 +32,11 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
    *
    * @param reports whether a node is ready and still says so
    */
-  static <N extends JsonNode> ZoneStates count(Collection<N> nodes, Predicate<? super N> reports, Instant now) {
+  static ZoneStates count(Collection<Node> nodes, Predicate<Node> reports, Instant now) {
     var ready = new HashMap<String, Integer>();
     var unready = new HashMap<String, Integer>();
     for (var node : nodes) {
-      if (!node.path("metadata").path("labels").has(EXCLUDED)) {
+      if (!node.metadata().labels().containsKey(EXCLUDED)) {
         (reports.test(node) ? ready : unready).merge(name(node), 1, Integer::sum);
       }
     }
@@ -78,10 +78,9 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
   }
 
   /** Of the zone that a node is in. */
-  static String name(JsonNode node) {
-    var labels = node.path("metadata").path("labels");
-    var region = labels.path("topology.kubernetes.io/region").asText("");
-    var zone = labels.path("topology.kubernetes.io/zone").asText("");
+  static String name(Node node) {
+    var region = node.label("topology.kubernetes.io/region");
+    var zone = node.label("topology.kubernetes.io/zone");
     return region.isEmpty() && zone.isEmpty() ? "" : region + ":" + zone;
   }
 }

@@ -1,28 +1,28 @@
 package dev.keelson.orchestrator.controller.podgc;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,8 +45,8 @@ public final class PodGcController implements Controller {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer pods;
-  private final Indexer nodes;
+  private final Lister<Pod> pods;
+  private final Lister<Node> nodes;
   private final Duration quarantine;
   private final Map<String, Instant> missingSince = new HashMap<>();
   private final AtomicBoolean due = new AtomicBoolean(true);
@@ -58,8 +58,8 @@ public final class PodGcController implements Controller {
   PodGcController(ControllerContext context, Duration quarantine) {
     this.client = context.client();
     this.clock = context.clock();
-    this.pods = context.informers().of(ResourceTypes.PODS);
-    this.nodes = context.informers().of(ResourceTypes.NODES);
+    this.pods = context.informers().of(Pod.TYPE);
+    this.nodes = context.informers().of(Node.TYPE);
     this.quarantine = quarantine;
   }
 
@@ -70,8 +70,8 @@ public final class PodGcController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.PODS, (_, after) -> after.filter(this::mayBeGarbage).ifPresent(_ -> due.set(true)));
-    sources.on(ResourceTypes.NODES, (_, after) -> {
+    sources.on(Pod.TYPE, (_, after) -> after.filter(this::mayBeGarbage).ifPresent(_ -> due.set(true)));
+    sources.on(Node.TYPE, (_, after) -> {
       if (after.map(PodGcPlan::isOutOfService).orElse(true)) {
         due.set(true);
       }
@@ -79,8 +79,8 @@ public final class PodGcController implements Controller {
     sources.every(PERIOD, () -> due.getAndSet(false) ? Stream.of(ALL) : Stream.empty());
   }
 
-  private boolean mayBeGarbage(ObjectNode pod) {
-    var node = Pods.nodeName(pod);
+  private boolean mayBeGarbage(Pod pod) {
+    var node = pod.spec().nodeName();
     return !Pods.isActive(pod) || (!node.isEmpty() && nodes.get(ObjectKey.of(node)).isEmpty());
   }
 
@@ -92,7 +92,8 @@ public final class PodGcController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var all = pods.all();
-    var named = all.stream().map(Pods::nodeName).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
+    var named = all.stream().map(pod -> pod.spec().nodeName()).filter(name -> !name.isEmpty())
+        .collect(Collectors.toSet());
     var gone = gone(named);
     if (!missingSince.isEmpty()) {
       due.set(true); // a quarantine ends without an event
@@ -118,38 +119,36 @@ public final class PodGcController implements Controller {
   }
 
   private boolean isThere(String node) {
-    return client.find(ResourceTypes.NODES, ObjectKey.of(node)).isPresent();
+    return client.find(Node.TYPE, ObjectKey.of(node)).isPresent();
   }
 
   /** A pod that has not ended counts as failed, because its node will never report. */
-  private void end(ObjectNode pod, String message) {
-    if (!PodPhase.isEnded(pod)) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.putObject("metadata").put("uid", Metadata.uid(pod));
-      var condition = body.putObject("status").put("phase", "Failed").putArray("conditions").addObject()
-          .put("type", "DisruptionTarget").put("status", "True").put("reason", "DeletionByPodGC")
-          .put("message", message).put("lastTransitionTime", Times.seconds(clock.instant()));
+  private void end(Pod pod, String message) {
+    if (!PodPhases.isEnded(pod)) {
+      var body = Pod.empty();
+      body.editMetadata().setUid(pod.uid());
+      var condition = PodCondition.empty().setType("DisruptionTarget").setStatus("True").setReason("DeletionByPodGC")
+          .setMessage(message).setLastTransitionTime(clock.instant());
       Conditions.observe(condition, pod);
-      Conditions.observe(body.withObjectProperty("status"), pod);
-      client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(body).status());
+      Conditions.observe(body.editStatus().setPhase(PodPhase.FAILED).setConditions(List.of(condition)), pod);
+      client.patch(Pod.TYPE, ObjectKey.of(pod), Patch.strategic(body).status());
     }
     delete(pod);
   }
 
   /** A Job that replaces only failed pods keeps its finalizer on a pod until the pod has a final phase. */
-  private void endUnscheduled(ObjectNode pod) {
-    if (!PodPhase.isEnded(pod)) {
-      var body = JsonNodeFactory.instance.objectNode();
-      body.putObject("metadata").put("uid", Metadata.uid(pod));
-      Conditions.observe(body.putObject("status").put("phase", "Failed"), pod);
-      client.patch(ResourceTypes.PODS, ObjectKey.of(pod), Patch.strategic(body).status());
+  private void endUnscheduled(Pod pod) {
+    if (!PodPhases.isEnded(pod)) {
+      var body = Pod.empty();
+      body.editMetadata().setUid(pod.uid());
+      Conditions.observe(body.editStatus().setPhase(PodPhase.FAILED), pod);
+      client.patch(Pod.TYPE, ObjectKey.of(pod), Patch.strategic(body).status());
     }
     delete(pod);
   }
 
-  private void delete(ObjectNode pod) {
-    client.delete(
-        ResourceTypes.PODS, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(Metadata.uid(pod)));
+  private void delete(Pod pod) {
+    client.delete(Pod.TYPE, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(pod.uid()));
   }
 
   /** A failure with one pod must not affect the others. */

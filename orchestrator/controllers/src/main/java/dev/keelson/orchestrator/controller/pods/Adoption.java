@@ -1,25 +1,24 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
 /** Executes {@link Claims}: writes the owner references of children. */
-public final class Adoption {
+public final class Adoption<T extends ApiObject> {
   private final ApiClient client;
-  private final ResourceType owners;
-  private final ResourceType children;
+  private final ObjectType<?> owners;
+  private final ObjectType<T> children;
 
-  public Adoption(ApiClient client, ResourceType owners, ResourceType children) {
+  public Adoption(ApiClient client, ObjectType<?> owners, ObjectType<T> children) {
     this.client = client;
     this.owners = owners;
     this.children = children;
@@ -32,7 +31,7 @@ public final class Adoption {
    *     garbage-collected
    * @throws Refusal if a child could not be changed; earlier changes remain
    */
-  public List<ObjectNode> claim(ObjectNode owner, LabelSelector selector, Collection<ObjectNode> candidates) {
+  public List<T> claim(ApiObject owner, LabelSelector selector, Collection<T> candidates) {
     var claims = Claims.of(owner, selector, candidates);
     for (var child : claims.releasable()) {
       release(child, owner);
@@ -47,12 +46,12 @@ public final class Adoption {
     return claimed;
   }
 
-  private boolean mayAdopt(ObjectNode owner) {
+  private boolean mayAdopt(ApiObject owner) {
     var now = client.get(owners, ObjectKey.of(owner));
-    return Metadata.uid(now).equals(Metadata.uid(owner)) && !Metadata.isDeleting(now);
+    return now.uid().equals(owner.uid()) && !now.isDeleting();
   }
 
-  private void adopt(ObjectNode child, ObjectNode owner, List<ObjectNode> claimed) {
+  private void adopt(T child, ApiObject owner, List<T> claimed) {
     try {
       claimed.add(client.patch(children, ObjectKey.of(child), Patch.strategic(Claims.adopting(child, owner))));
     } catch (Refusal refusal) {
@@ -60,7 +59,7 @@ public final class Adoption {
     }
   }
 
-  private void release(ObjectNode child, ObjectNode owner) {
+  private void release(T child, ApiObject owner) {
     try {
       client.patch(children, ObjectKey.of(child), Patch.strategic(Claims.releasing(child, owner)));
     } catch (Refusal refusal) {

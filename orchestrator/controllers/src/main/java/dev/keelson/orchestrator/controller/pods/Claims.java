@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.pods;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.List;
  * @param adoptable nobody's, and selected
  * @param releasable the owner's, but no longer selected
  */
-public record Claims(List<ObjectNode> kept, List<ObjectNode> adoptable, List<ObjectNode> releasable) {
+public record Claims<T extends ApiObject>(List<T> kept, List<T> adoptable, List<T> releasable) {
   public Claims {
     kept = List.copyOf(kept);
     adoptable = List.copyOf(adoptable);
@@ -27,15 +27,15 @@ public record Claims(List<ObjectNode> kept, List<ObjectNode> adoptable, List<Obj
    * Sorts the candidates; those of other owners are left out. An owner that is being deleted takes and leaves nothing:
    * the garbage collector sees to its children.
    */
-  public static Claims of(ObjectNode owner, LabelSelector selector, Collection<ObjectNode> candidates) {
-    var kept = new ArrayList<ObjectNode>();
-    var adoptable = new ArrayList<ObjectNode>();
-    var releasable = new ArrayList<ObjectNode>();
-    boolean mayChange = !Metadata.isDeleting(owner);
+  public static <T extends ApiObject> Claims<T> of(ApiObject owner, LabelSelector selector, Collection<T> candidates) {
+    var kept = new ArrayList<T>();
+    var adoptable = new ArrayList<T>();
+    var releasable = new ArrayList<T>();
+    boolean mayChange = !owner.isDeleting();
     for (var child : candidates) {
       var controller = OwnerReferences.controllerUid(child);
-      boolean selected = selector.matches(child.path("metadata").path("labels"));
-      if (controller.equals(Metadata.uid(owner))) {
+      boolean selected = selector.matches(child.metadata().labels());
+      if (controller.equals(owner.uid())) {
         if (selected) {
           kept.add(child);
         } else if (mayChange) {
@@ -45,26 +45,27 @@ public record Claims(List<ObjectNode> kept, List<ObjectNode> adoptable, List<Obj
         adoptable.add(child);
       }
     }
-    return new Claims(kept, adoptable, releasable);
+    return new Claims<>(kept, adoptable, releasable);
   }
 
-  private static boolean isAdoptable(ObjectNode child, ObjectNode owner) {
-    return !Metadata.isDeleting(child) && Metadata.namespace(child).equals(Metadata.namespace(owner));
+  private static boolean isAdoptable(ApiObject child, ApiObject owner) {
+    return !child.isDeleting() && child.namespace().equals(owner.namespace());
   }
 
   /** A strategic merge patch that makes the owner the child's, if the child is still the one that was seen. */
-  static ObjectNode adopting(ObjectNode child, ObjectNode owner) {
-    var patch = JsonNodeFactory.instance.objectNode();
-    var metadata = patch.putObject("metadata").put("uid", Metadata.uid(child));
-    metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(owner));
-    return patch;
+  static ApiObject adopting(ApiObject child, ApiObject owner) {
+    return patch(child, OwnerReferences.controlledBy(owner));
   }
 
   /** A strategic merge patch that takes the owner's reference away. */
-  static ObjectNode releasing(ObjectNode child, ObjectNode owner) {
-    var patch = JsonNodeFactory.instance.objectNode();
-    var metadata = patch.putObject("metadata").put("uid", Metadata.uid(child));
-    metadata.putArray("ownerReferences").addObject().put("$patch", "delete").put("uid", Metadata.uid(owner));
+  static ApiObject releasing(ApiObject child, ApiObject owner) {
+    var deletion = OwnerReference.of(JsonNodeFactory.instance.objectNode().put("$patch", "delete"));
+    return patch(child, deletion.setUid(owner.uid()));
+  }
+
+  private static ApiObject patch(ApiObject child, OwnerReference reference) {
+    var patch = ApiObject.of(JsonNodeFactory.instance.objectNode());
+    patch.editMetadata().setUid(child.uid()).editOwnerReferences().add(reference);
     return patch;
   }
 }

@@ -1,67 +1,56 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
-import java.util.Optional;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.view.AnyCondition;
+import dev.keelson.orchestrator.view.HasConditions;
+import dev.keelson.orchestrator.view.View;
+import java.time.Instant;
 
-/** Reads and writes {@code status.conditions}. */
+/** Writes {@code status.conditions}. */
 public final class Conditions {
   private Conditions() {}
-
-  public static Optional<JsonNode> find(JsonNode object, String type) {
-    return in(object.path("status"), type);
-  }
-
-  public static boolean isTrue(JsonNode object, String type) {
-    return find(object, type).map(condition -> condition.path("status").asText().equals("True")).orElse(false);
-  }
-
-  /** The condition in a status that is not yet part of an object. */
-  public static Optional<JsonNode> in(JsonNode status, String type) {
-    for (var condition : status.path("conditions")) {
-      if (condition.path("type").asText().equals(type)) {
-        return Optional.of(condition);
-      }
-    }
-    return Optional.empty();
-  }
 
   /**
    * Writes a condition into a status, in the place of the old one or last. The time of its last transition changes
    * with its status only.
    *
-   * @param now RFC 3339
    * @return the condition as it is now in the status, for fields that only some kinds have
    */
-  public static ObjectNode put(ObjectNode status, Condition condition, String now) {
-    var written = in(status, condition.type())
-        .map(known -> (ObjectNode) known)
-        .orElseGet(() -> status.withArrayProperty("conditions").addObject());
-    if (!written.path("status").asText("").equals(condition.status())) {
-      written.put("lastTransitionTime", now);
+  public static <C extends View & AnyCondition> C put(HasConditions<C> status, Condition condition, Instant now) {
+    var known = status.condition(condition.type());
+    var written = known.orElseGet(status::newCondition);
+    if (known.isEmpty()) {
+      status.editConditions().add(written);
     }
-    condition.writeTo(written);
+    if (!written.status().equals(condition.status())) {
+      written.setLastTransitionTime(now);
+    }
+    written.setType(condition.type()).setStatus(condition.status())
+        .setReason(condition.reason()).setMessage(condition.message()).omitEmpty();
     return written;
   }
 
   /** The last one takes the list along. */
-  public static void remove(ObjectNode status, String type) {
-    var conditions = status.path("conditions").elements();
-    while (conditions.hasNext()) {
-      if (conditions.next().path("type").asText().equals(type)) {
-        conditions.remove();
-      }
-    }
-    if (status.path("conditions").isEmpty()) {
-      status.remove("conditions");
+  public static <C extends View & AnyCondition> void remove(HasConditions<C> status, String type) {
+    status.conditions().removeIf(condition -> condition.type().equals(type));
+    if (status.conditions().isEmpty()) {
+      status.removeConditions();
     }
   }
 
-  /** Records in a pod's condition or status which generation it is about. Servers before 1.34 drop that. */
-  public static void observe(ObjectNode part, JsonNode pod) {
-    if (Metadata.generation(pod) > 0) {
-      part.put("observedGeneration", Metadata.generation(pod));
+  /** Records which generation of the pod a condition is about. Servers before 1.34 drop that. */
+  public static void observe(PodCondition condition, Pod pod) {
+    if (pod.metadata().generation() > 0) {
+      condition.setObservedGeneration(pod.metadata().generation());
+    }
+  }
+
+  /** The same for a whole status. */
+  public static void observe(PodStatus status, Pod pod) {
+    if (pod.metadata().generation() > 0) {
+      status.setObservedGeneration(pod.metadata().generation());
     }
   }
 }

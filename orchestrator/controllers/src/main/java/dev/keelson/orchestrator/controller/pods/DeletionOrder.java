@@ -4,10 +4,8 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ import java.util.Optional;
  */
 public final class DeletionOrder {
   private static final String COST = "controller.kubernetes.io/pod-deletion-cost";
-  private static final List<String> PHASES = List.of("Pending", "Unknown", "Running");
+  private static final List<PodPhase> PHASES = List.of(PodPhase.PENDING, PodPhase.UNKNOWN, PodPhase.RUNNING);
 
   private final Map<String, Integer> neighbours = new HashMap<>();
   private final Instant now;
@@ -37,13 +35,13 @@ public final class DeletionOrder {
    *
    * @param related pods of the same work, of other revisions too: where many of them are on a node, one is missed least
    */
-  public DeletionOrder(Collection<ObjectNode> related, Instant now) {
+  public DeletionOrder(Collection<Pod> related, Instant now) {
     this.now = now;
-    related.stream().filter(Pods::isActive).forEach(pod -> neighbours.merge(Pods.nodeName(pod), 1, Integer::sum));
+    related.stream().filter(Pods::isActive).forEach(pod -> neighbours.merge(pod.spec().nodeName(), 1, Integer::sum));
   }
 
   /** The pods that go first; all of them when that many are not there. */
-  public List<ObjectNode> first(Collection<ObjectNode> pods, int count) {
+  public List<Pod> first(Collection<Pod> pods, int count) {
     if (count >= pods.size()) {
       return List.copyOf(pods);
     }
@@ -52,24 +50,24 @@ public final class DeletionOrder {
     return List.copyOf(sorted.subList(0, count));
   }
 
-  private Comparator<JsonNode> order() {
-    return comparing((JsonNode pod) -> !Pods.nodeName(pod).isEmpty())
-        .thenComparingInt(pod -> Math.max(0, PHASES.indexOf(PodPhase.of(pod))))
+  private Comparator<Pod> order() {
+    return comparing((Pod pod) -> !pod.spec().nodeName().isEmpty())
+        .thenComparingInt(pod -> Math.max(0, PHASES.indexOf(pod.status().phase())))
         .thenComparing(Pods::isReady)
         .thenComparingInt(DeletionOrder::cost)
         .thenComparing(comparingInt(this::neighbours).reversed())
         .thenComparing(this::byReadiness)
         .thenComparing(comparingLong(Pods::restarts).reversed())
         .thenComparing(comparingLong(Pods::sidecarRestarts).reversed())
-        .thenComparing((left, right) -> byAge(Pods.created(left), Pods.created(right)))
-        .thenComparing(Metadata::uid);
+        .thenComparing(pod -> pod.metadata().creationTimestamp(), this::byAge)
+        .thenComparing(Pod::uid);
   }
 
-  private int neighbours(JsonNode pod) {
-    return neighbours.getOrDefault(Pods.nodeName(pod), 0);
+  private int neighbours(Pod pod) {
+    return neighbours.getOrDefault(pod.spec().nodeName(), 0);
   }
 
-  private int byReadiness(JsonNode left, JsonNode right) {
+  private int byReadiness(Pod left, Pod right) {
     return Pods.isReady(left) && Pods.isReady(right) ? byAge(Pods.readySince(left), Pods.readySince(right)) : 0;
   }
 
@@ -87,10 +85,10 @@ public final class DeletionOrder {
   }
 
   /** An invalid number is not an error here: it counts as 0. */
-  private static int cost(JsonNode pod) {
-    var text = pod.path("metadata").path("annotations").path(COST).asText("0");
+  private static int cost(Pod pod) {
+    var text = pod.annotation(COST);
     try {
-      return Integer.parseInt(text);
+      return text.isEmpty() ? 0 : Integer.parseInt(text);
     } catch (NumberFormatException nonsense) {
       return 0;
     }

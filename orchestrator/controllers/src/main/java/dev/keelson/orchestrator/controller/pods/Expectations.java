@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,10 +25,10 @@ public final class Expectations {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Map<ObjectKey, Book> books = new ConcurrentHashMap<>();
-  private final Indexer children;
+  private final Lister<?> children;
   private final InstantSource clock;
 
-  public Expectations(Indexer children, InstantSource clock) {
+  public Expectations(Lister<?> children, InstantSource clock) {
     this.children = children;
     this.clock = clock;
   }
@@ -37,12 +36,12 @@ public final class Expectations {
   private enum Kind { CREATED, CHANGED, DELETED }
 
   private record Order(Kind kind, ObjectKey child, String uid, long version, Instant at) {
-    boolean isFulfilled(Optional<ObjectNode> cached) {
-      var same = cached.filter(object -> Metadata.uid(object).equals(uid));
+    boolean isFulfilled(Optional<? extends ApiObject> cached) {
+      var same = cached.filter(object -> object.uid().equals(uid));
       return switch (kind) {
         case CREATED -> same.isPresent();
         case CHANGED -> same.map(object -> versionOf(object) >= version).orElse(true);
-        case DELETED -> same.map(Metadata::isDeleting).orElse(true);
+        case DELETED -> same.map(ApiObject::isDeleting).orElse(true);
       };
     }
   }
@@ -73,32 +72,32 @@ public final class Expectations {
   }
 
   /** The child was created; it is awaited in the cache. */
-  public void created(ObjectKey owner, ObjectNode child) {
+  public void created(ObjectKey owner, ApiObject child) {
     order(owner, child, Kind.CREATED);
   }
 
   /** The child was changed and got this version; it is awaited in the cache. */
-  public void changed(ObjectKey owner, ObjectNode child) {
+  public void changed(ObjectKey owner, ApiObject child) {
     order(owner, child, Kind.CHANGED);
   }
 
   /** The child was deleted; it is awaited that the cache shows it ending, or not at all. */
-  public void deleted(ObjectKey owner, ObjectNode child) {
+  public void deleted(ObjectKey owner, ApiObject child) {
     order(owner, child, Kind.DELETED);
   }
 
-  private void order(ObjectKey owner, ObjectNode child, Kind kind) {
-    book(owner).add(new Order(kind, ObjectKey.of(child), Metadata.uid(child), versionOf(child), clock.instant()));
+  private void order(ObjectKey owner, ApiObject child, Kind kind) {
+    book(owner).add(new Order(kind, ObjectKey.of(child), child.uid(), versionOf(child), clock.instant()));
   }
 
   /**
    * Must be called for each added or changed child: a child that was seen once is no longer expected, even if it has
    * been deleted.
    */
-  public void seen(ObjectKey owner, ObjectNode child) {
+  public void seen(ObjectKey owner, ApiObject child) {
     var book = books.get(owner);
     if (book != null) {
-      book.see(Metadata.uid(child));
+      book.see(child.uid());
     }
   }
 
@@ -131,8 +130,8 @@ public final class Expectations {
   }
 
   /** Versions that the API server gives can be compared. */
-  private static long versionOf(ObjectNode object) {
-    var text = Metadata.resourceVersion(object);
+  private static long versionOf(ApiObject object) {
+    var text = object.metadata().resourceVersion();
     return text.isEmpty() ? 0 : Long.parseLong(text);
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.controller.pods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import dev.keelson.orchestrator.value.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalInt;
@@ -21,9 +22,9 @@ public final class HashName {
    *
    * @param collisions how often another content was met under the name, if ever
    */
-  public static String ofTemplate(JsonNode template, OptionalInt collisions) {
+  public static String ofTemplate(PodTemplateSpec template, OptionalInt collisions) {
     var hash = Fnv.oneA();
-    hash.add(TemplateDump.of(template).getBytes(StandardCharsets.UTF_8));
+    hash.add(TemplateDump.of(template.json()).getBytes(StandardCharsets.UTF_8));
     collisions.ifPresent(hash::addLong);
     return encode(Integer.toUnsignedString(hash.value()));
   }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,16 +15,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>The informer's thread updates it, and workers read it. It contains the keys of all orphans, and of deleted ones
  * until the next query.
  */
-public final class Orphans {
+public final class Orphans<T extends ApiObject> {
   private final ConcurrentHashMap<String, Set<ObjectKey>> byNamespace = new ConcurrentHashMap<>();
-  private final Indexer objects;
+  private final Lister<T> objects;
 
-  public Orphans(Indexer objects) {
+  public Orphans(Lister<T> objects) {
     this.objects = objects;
   }
 
   /** Must be called for each added, changed or deleted object. */
-  public void noted(ObjectNode object) {
+  public void noted(T object) {
     var key = ObjectKey.of(object);
     if (OwnerReferences.controllerUid(object).isEmpty()) {
       byNamespace.computeIfAbsent(key.namespace(), _ -> ConcurrentHashMap.newKeySet()).add(key);
@@ -32,9 +32,9 @@ public final class Orphans {
   }
 
   /** The orphans of a namespace, as the cache has them now. */
-  public List<ObjectNode> in(String namespace) {
+  public List<T> in(String namespace) {
     var keys = byNamespace.getOrDefault(namespace, Set.of());
-    var found = new ArrayList<ObjectNode>();
+    var found = new ArrayList<T>();
     for (var key : keys) {
       var object = objects.get(key).filter(each -> OwnerReferences.controllerUid(each).isEmpty());
       object.ifPresentOrElse(found::add, () -> keys.remove(key));

@@ -1,14 +1,13 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Creates and deletes pods, and records events for their owner (kubernetes' RealPodControl). */
 public final class PodWriter {
@@ -28,10 +27,10 @@ public final class PodWriter {
    * @return the stored pod
    * @throws Refusal after recording an event, unless the namespace is being deleted
    */
-  public ObjectNode create(ObjectNode pod, ObjectNode owner) {
+  public Pod create(Pod pod, ApiObject owner) {
     try {
-      var created = client.create(ResourceTypes.PODS, Metadata.namespace(owner), pod);
-      events.record(owner, EventType.NORMAL, "SuccessfulCreate", "Created pod: " + Metadata.name(created));
+      var created = client.create(Pod.TYPE, owner.namespace(), pod);
+      events.record(owner, EventType.NORMAL, "SuccessfulCreate", "Created pod: " + created.name());
       return created;
     } catch (Refusal refusal) {
       if (!isNamespaceEnding(refusal)) {
@@ -46,10 +45,10 @@ public final class PodWriter {
    *
    * @throws Refusal after an event
    */
-  public void delete(ObjectNode pod, ObjectNode owner) {
-    var name = Metadata.name(pod);
+  public void delete(Pod pod, ApiObject owner) {
+    var name = pod.name();
     try {
-      if (client.deleteIfThere(ResourceTypes.PODS, ObjectKey.of(pod), Deletion.background().ifUid(Metadata.uid(pod)))) {
+      if (client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod), Deletion.background().ifUid(pod.uid()))) {
         events.record(owner, EventType.NORMAL, "SuccessfulDelete", "Deleted pod: " + name);
       }
     } catch (Refusal refusal) {

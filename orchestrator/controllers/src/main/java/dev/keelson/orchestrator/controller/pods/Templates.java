@@ -1,16 +1,14 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
 
 /** Creates pods from their owner's template (kubernetes' GetPodFromTemplate). */
 public final class Templates {
-  private static final List<String> COPIED = List.of("labels", "annotations", "finalizers");
-
   private Templates() {}
 
   /**
@@ -18,20 +16,17 @@ public final class Templates {
    *
    * @param owner the whole object, with apiVersion and kind
    */
-  public static ObjectNode pod(JsonNode template, JsonNode owner) {
-    var pod = JsonNodeFactory.instance.objectNode().put("kind", "Pod").put("apiVersion", "v1");
-    var metadata = pod.putObject("metadata")
-        .put("generateName", prefix(Metadata.name(owner)))
-        .put("namespace", Metadata.namespace(owner));
-    for (var field : COPIED) {
-      var value = template.path("metadata").path(field);
-      if (!value.isEmpty()) {
-        metadata.set(field, value.deepCopy());
-      }
-    }
-    metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(owner));
-    pod.set("spec", template.path("spec").deepCopy());
-    return pod;
+  public static Pod pod(PodTemplateSpec template, ApiObject owner) {
+    return Pod.create()
+        .setMetadata(ObjectMeta.empty()
+            .setGenerateName(prefix(owner.name()))
+            .setNamespace(owner.namespace())
+            .setLabels(template.metadata().labels())
+            .setAnnotations(template.metadata().annotations())
+            .setFinalizers(template.metadata().finalizers())
+            .setOwnerReferences(List.of(OwnerReferences.controlledBy(owner)))
+            .omitEmpty())
+        .setSpec(template.spec().copy());
   }
 
   /** With a dash, if that can be the beginning of a name. */

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.quota;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -9,6 +8,7 @@ import dev.keelson.orchestrator.client.discovery.Discovery;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,10 +46,10 @@ final class Countables {
   }
 
   /** Those of a namespace; {@code qualified} is such as {@code deployments.apps}. None of what is not served. */
-  List<ObjectNode> in(String namespace, String qualified) {
+  List<ApiObject> in(String namespace, String qualified) {
     for (var type : USUAL) {
       if (type.toString().equals(qualified)) {
-        return informers.of(type).inNamespace(namespace);
+        return informers.of(type).inNamespace(namespace).stream().map(ApiObject::of).toList();
       }
     }
     // Read again, because new resources are not complete in the cache yet.
@@ -69,9 +69,9 @@ final class Countables {
     return found;
   }
 
-  private List<ObjectNode> list(ResourceType type, String namespace) {
+  private List<ApiObject> list(ResourceType type, String namespace) {
     try {
-      return client.list(type, Selection.of(namespace)).items();
+      return client.list(type, Selection.of(namespace)).items().stream().map(ApiObject::of).toList();
     } catch (Refusal refusal) {
       if (refusal.isOfUnknownResource() && others.remove(type.toString(), type)) {
         // It may be served in another version now; else its definition is gone, and all of them with it.

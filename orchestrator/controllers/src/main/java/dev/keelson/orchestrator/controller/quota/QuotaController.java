@@ -4,20 +4,24 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.pod.Resizing;
-import dev.keelson.orchestrator.quota.DeviceLookup;
+import dev.keelson.orchestrator.quota.DeviceClaimLookup;
 import dev.keelson.orchestrator.quota.QuotaCount;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import dev.keelson.orchestrator.volume.AttributesClasses;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,8 +46,6 @@ public final class QuotaController implements Controller {
   /** Changes come in bursts, and recently added usage may not be in the cache yet. */
   private static final Duration GATHERING = Duration.ofMillis(500);
 
-  private static final String EXTENDED_CLAIM = "/status/extendedResourceClaimStatus/resourceClaimName";
-
   /** What a quota's status said after a count. */
   private record Account(Amounts used, Instant at) {}
 
@@ -52,8 +54,8 @@ public final class QuotaController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
   private final Informers informers;
-  private final Indexer quotas;
-  private final Indexer pods;
+  private final Lister<ResourceQuota> quotas;
+  private final Lister<Pod> pods;
   private final Countables countables;
   private final Map<ObjectKey, Account> accounts = new ConcurrentHashMap<>();
 
@@ -61,8 +63,8 @@ public final class QuotaController implements Controller {
     this.client = context.client();
     this.clock = context.clock();
     this.informers = context.informers();
-    this.quotas = informers.of(ResourceTypes.RESOURCE_QUOTAS);
-    this.pods = context.informers().of(ResourceTypes.PODS);
+    this.quotas = informers.of(ResourceQuota.TYPE);
+    this.pods = context.informers().of(Pod.TYPE);
     this.countables = new Countables(client, context.informers());
   }
 
@@ -74,16 +76,16 @@ public final class QuotaController implements Controller {
   @Override
   public void watch(Sources sources) {
     // A change of the status alone is usage of an object that may not be in the cache yet.
-    sources.on(ResourceTypes.RESOURCE_QUOTAS, (before, after) -> {
-      if (!before.map(quota -> quota.path("spec")).equals(after.map(quota -> quota.path("spec")))) {
+    sources.on(ResourceQuota.TYPE, (before, after) -> {
+      if (!before.map(ResourceQuota::spec).equals(after.map(ResourceQuota::spec))) {
         after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
       }
     });
     countables.follow(type -> follow(sources, type), type -> {
       follow(sources, type);
       Runnable recount = () -> quotas.all().forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING));
-      if (type.toString().equals(ResourceTypes.RESOURCE_CLAIMS.toString())) {
-        sources.on(ResourceTypes.DEVICE_CLASSES, (_, _) -> recount.run());
+      if (type.toString().equals(ResourceClaim.TYPE.toString())) {
+        sources.on(DeviceClass.TYPE, (_, _) -> recount.run());
       }
       // There are no events for objects that were deleted before their kind was watched.
       var _ = informers.synced().thenRun(recount);
@@ -93,7 +95,8 @@ public final class QuotaController implements Controller {
 
   private void follow(Sources sources, ResourceType type) {
     sources.on(type, (before, after) -> {
-      var concerned = before.or(() -> after).map(Metadata::namespace).map(quotas::inNamespace).orElse(List.of());
+      var concerned = before.or(() -> after).map(object -> quotas.inNamespace(ApiObject.of(object).namespace()))
+          .orElse(List.of());
       if (!concerned.isEmpty() && countsOtherwise(before, after)) {
         concerned.forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING));
       }
@@ -108,18 +111,26 @@ public final class QuotaController implements Controller {
     if (before.isEmpty() || after.isEmpty()) {
       return true;
     }
-    return PodPhase.isEnded(before.get()) != PodPhase.isEnded(after.get())
-        || Metadata.isDeleting(before.get()) != Metadata.isDeleting(after.get())
-        || !before.get().path("spec").equals(after.get().path("spec"))
-        || !before.get().at("/status/allocatedResources").equals(after.get().at("/status/allocatedResources"))
-        || !AttributesClasses.referenced(before.get()).equals(AttributesClasses.referenced(after.get()))
-        || !before.get().at(EXTENDED_CLAIM).equals(after.get().at(EXTENDED_CLAIM))
-        || !Resizing.effectiveSpec(before.get()).equals(Resizing.effectiveSpec(after.get()));
+    // Any kind is viewed as a pod here: the whole spec is compared, and claims have allocatedResources too.
+    var was = Pod.of(before.get());
+    var is = Pod.of(after.get());
+    return PodPhases.isEnded(was) != PodPhases.isEnded(is)
+        || was.isDeleting() != is.isDeleting()
+        || !was.spec().equals(is.spec())
+        || !was.status().allocatedResources().json().equals(is.status().allocatedResources().json())
+        || !AttributesClasses.referenced(PersistentVolumeClaim.of(before.get()))
+            .equals(AttributesClasses.referenced(PersistentVolumeClaim.of(after.get())))
+        || !extendedClaim(was).equals(extendedClaim(is))
+        || !Resizing.effectiveSpec(was).equals(Resizing.effectiveSpec(is));
+  }
+
+  private static String extendedClaim(Pod pod) {
+    return pod.status().extendedResourceClaimStatus().resourceClaimName();
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    var quota = quotas.get(key).filter(each -> !Metadata.isDeleting(each));
+    var quota = quotas.get(key).filter(each -> !each.isDeleting());
     if (quota.isEmpty()) {
       accounts.remove(key);
       return Outcome.SETTLED;
@@ -127,13 +138,13 @@ public final class QuotaController implements Controller {
     return count(key, quota.get());
   }
 
-  private Outcome count(ObjectKey key, ObjectNode quota) {
+  private Outcome count(ObjectKey key, ResourceQuota quota) {
     var now = clock.instant();
     var earlier = accounts.getOrDefault(key, NEVER);
     boolean isRecent = now.isBefore(earlier.at().plus(GATHERING));
     var cachedUse = isRecent ? Amounts.NONE : earlier.used();
     var counted = QuotaCount.of(quota, qualified -> countables.in(key.namespace(), qualified), devices(), now);
-    var charged = Amounts.of(quota.path("status").path("used")).only(counted.names());
+    var charged = Amounts.of(quota.status().used()).only(counted.names());
     var missing = charged.excess(cachedUse).min(charged.excess(counted))
         .filter(entry -> entry.getValue().amount().signum() > 0);
     var used = counted.plus(missing);
@@ -142,15 +153,15 @@ public final class QuotaController implements Controller {
       accounts.put(key, new Account(used, now));
     }
     return missing.isEmpty()
-        ? QuotaCount.nextEnd(pods.inNamespace(key.namespace()), now)
+        ? QuotaCount.nextExpiry(pods.inNamespace(key.namespace()), now)
             .map(end -> Outcome.checkAgainAfter(Duration.between(now, end))).orElse(Outcome.SETTLED)
         : Outcome.checkAgainAfter(GATHERING);
   }
 
-  private DeviceLookup devices() {
-    return new DeviceLookup(new DeviceClasses()::find,
-        claim -> DeviceLookup.owner(claim, name -> pods.get(new ObjectKey(Metadata.namespace(claim), name)))
-            .filter(pod -> pod.at(EXTENDED_CLAIM).asText().equals(Metadata.name(claim))));
+  private DeviceClaimLookup devices() {
+    return new DeviceClaimLookup(new DeviceClasses()::find,
+        claim -> DeviceClaimLookup.owner(claim, name -> pods.get(new ObjectKey(claim.namespace(), name)))
+            .filter(pod -> extendedClaim(pod).equals(claim.name())));
   }
 
   /**
@@ -158,23 +169,21 @@ public final class QuotaController implements Controller {
    * no {@code get}.
    */
   private final class DeviceClasses {
-    private @Nullable List<ObjectNode> listed;
+    private @Nullable List<DeviceClass> listed;
 
-    Optional<ObjectNode> find(String name) {
+    Optional<DeviceClass> find(String name) {
       if (listed == null) {
-        listed = client.list(ResourceTypes.DEVICE_CLASSES, Selection.ALL).items();
+        listed = client.list(DeviceClass.TYPE, Selection.ALL);
       }
-      return listed.stream().filter(each -> Metadata.name(each).equals(name)).findFirst();
+      return listed.stream().filter(each -> each.name().equals(name)).findFirst();
     }
   }
 
-  private void write(ObjectNode quota, Amounts used) {
-    var desired = quota.deepCopy();
-    var status = desired.withObjectProperty("status");
-    status.set("hard", quota.path("spec").path("hard").deepCopy());
-    status.set("used", used.tree());
+  private void write(ResourceQuota quota, Amounts used) {
+    var desired = quota.copy();
+    desired.editStatus().setHard(quota.spec().hard()).setUsed(used.byName());
     if (!desired.equals(quota)) {
-      client.updateStatus(ResourceTypes.RESOURCE_QUOTAS, desired);
+      client.updateStatus(ResourceQuota.TYPE, desired);
     }
   }
 }

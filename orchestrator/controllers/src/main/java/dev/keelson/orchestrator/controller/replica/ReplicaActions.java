@@ -1,12 +1,13 @@
 package dev.keelson.orchestrator.controller.replica;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
 import dev.keelson.orchestrator.controller.pods.Templates;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class ReplicaActions {
   }
 
   /** Returns the failure, or empty if everything was done. */
-  Optional<RuntimeException> carryOut(ReplicaPlan.Step step, ObjectNode owner) {
+  Optional<RuntimeException> carryOut(ReplicaPlan.Step step, ReplicaSet owner) {
     return switch (step) {
       case ReplicaPlan.Step.Nothing() -> Optional.empty();
       case ReplicaPlan.Step.Create(var count) -> create(owner, count);
@@ -32,16 +33,16 @@ final class ReplicaActions {
     };
   }
 
-  private Optional<RuntimeException> create(ObjectNode owner, int count) {
-    var pod = Templates.pod(owner.path("spec").path("template"), owner);
+  private Optional<RuntimeException> create(ReplicaSet owner, int count) {
+    var pod = Templates.pod(owner.spec().template(), owner);
     var key = ObjectKey.of(owner);
-    Runnable creation = () -> expectations.created(key, pods.create(pod.deepCopy(), owner));
+    Runnable creation = () -> expectations.created(key, pods.create(pod.copy(), owner));
     // In a namespace that ends, nothing is missed and nothing can be created.
     return slowStart.run(Collections.nCopies(count, creation)).failure()
         .filter(failure -> !PodWriter.isNamespaceEnding(failure));
   }
 
-  private Optional<RuntimeException> delete(ObjectNode owner, List<ObjectNode> surplus) {
+  private Optional<RuntimeException> delete(ReplicaSet owner, List<Pod> surplus) {
     var key = ObjectKey.of(owner);
     List<Runnable> deletions = surplus.stream().<Runnable>map(pod -> () -> {
       pods.delete(pod, owner);

@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.controller.replica;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -13,9 +11,10 @@ import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,25 +30,24 @@ public final class ReplicaController implements Controller {
   private static final int RESTS_AFTER_UPDATE = 3;
 
   private static final int RESTING_PODS_MAX = 1_000;
-  private static final String TERMINATING = "terminatingReplicas";
 
   private final ReplicaKind kind;
   private final ControllerContext context;
-  private final Indexer owners;
-  private final Indexer pods;
-  private final Orphans orphans;
+  private final Lister<ReplicaSet> owners;
+  private final Lister<Pod> pods;
+  private final Orphans<Pod> orphans;
   private final Expectations expectations;
-  private final Adoption adoption;
+  private final Adoption<Pod> adoption;
   private final ReplicaActions actions;
 
   public ReplicaController(ReplicaKind kind, ControllerContext context) {
     this.kind = kind;
     this.context = context;
     owners = context.informers().of(kind.type());
-    pods = context.informers().of(ResourceTypes.PODS);
-    orphans = new Orphans(pods);
+    pods = context.informers().of(Pod.TYPE);
+    orphans = new Orphans<>(pods);
     expectations = new Expectations(pods, context.clock());
-    adoption = new Adoption(context.client(), kind.type(), ResourceTypes.PODS);
+    adoption = new Adoption<>(context.client(), kind.type(), Pod.TYPE);
     actions = new ReplicaActions(context, expectations);
   }
 
@@ -67,7 +65,7 @@ public final class ReplicaController implements Controller {
         sources.wake(key);
       }
     }));
-    sources.on(ResourceTypes.PODS, (before, after) -> {
+    sources.on(Pod.TYPE, (before, after) -> {
       int rests = before.isPresent() && after.filter(Pods::isActive).isPresent() ? RESTS_AFTER_UPDATE : 1;
       // The new version names the same controller, unless the references have changed.
       before.filter(old -> after.filter(pod -> hasSameController(old, pod)).isEmpty())
@@ -76,7 +74,7 @@ public final class ReplicaController implements Controller {
     });
   }
 
-  private static boolean hasSameController(ObjectNode old, ObjectNode pod) {
+  private static boolean hasSameController(Pod old, Pod pod) {
     var controller = OwnerReferences.controller(pod);
     return controller.isPresent() && controller.equals(OwnerReferences.controller(old));
   }
@@ -85,11 +83,11 @@ public final class ReplicaController implements Controller {
    * Whether only the status has changed, of a set that has all its pods. To look again at once would find more pods
    * ready, and write the status again, for as long as the rollout lasts.
    */
-  private static boolean isEcho(ObjectNode before, ObjectNode after) {
-    return Metadata.generation(before) == Metadata.generation(after)
-        && after.path("status").path("observedGeneration").asLong() == Metadata.generation(after)
-        && after.path("status").path("replicas").asInt() == ReplicaStatus.wanted(after)
-        && !before.path("status").equals(after.path("status"));
+  private static boolean isEcho(ReplicaSet before, ReplicaSet after) {
+    return before.metadata().generation() == after.metadata().generation()
+        && after.status().observedGeneration() == after.metadata().generation()
+        && after.status().replicas() == ReplicaStatus.wanted(after)
+        && !before.status().equals(after.status());
   }
 
   /** The status of a large set is not updated for each pod that becomes ready, but for several at once. */
@@ -99,16 +97,16 @@ public final class ReplicaController implements Controller {
   }
 
   /** The pod's controller, or without one those that may adopt it. */
-  private Stream<ObjectKey> ownersOf(ObjectNode pod) {
+  private Stream<ObjectKey> ownersOf(Pod pod) {
     orphans.noted(pod);
-    var namespace = Metadata.namespace(pod);
+    var namespace = pod.namespace();
     if (OwnerReferences.controller(pod).isEmpty()) {
-      var labels = pod.path("metadata").path("labels");
+      var labels = pod.metadata().labels();
       return owners.inNamespace(namespace).stream()
           .filter(owner -> kind.selector(owner).matches(labels))
           .map(ObjectKey::of);
     }
-    var owner = OwnerReferences.controllerName(pod, kind.type().group(), kind.type().kind())
+    var owner = OwnerReferences.controllerName(pod, owners.type())
         .map(name -> new ObjectKey(namespace, name));
     owner.ifPresent(key -> expectations.seen(key, pod));
     return owner.stream();
@@ -124,11 +122,11 @@ public final class ReplicaController implements Controller {
     return reconcile(key, found.get());
   }
 
-  private Outcome reconcile(ObjectKey key, ObjectNode owner) {
+  private Outcome reconcile(ObjectKey key, ReplicaSet owner) {
     boolean current = expectations.areMet(key);
-    var controlled = pods.controlledBy(Metadata.uid(owner));
+    var controlled = pods.controlledBy(owner.uid());
     var active = active(owner, controlled);
-    var failure = current && !Metadata.isDeleting(owner)
+    var failure = current && !owner.isDeleting()
         ? actions.carryOut(step(owner, active), owner)
         : Optional.<RuntimeException>empty();
     var status = new ReplicaStatus(owner, active, context.clock().instant());
@@ -143,38 +141,36 @@ public final class ReplicaController implements Controller {
         .orElse(Outcome.SETTLED);
   }
 
-  private List<ObjectNode> active(ObjectNode owner, List<ObjectNode> controlled) {
+  private List<Pod> active(ReplicaSet owner, List<Pod> controlled) {
     var candidates = new ArrayList<>(controlled);
-    candidates.addAll(orphans.in(Metadata.namespace(owner)));
+    candidates.addAll(orphans.in(owner.namespace()));
     candidates.removeIf(pod -> !Pods.isActive(pod));
     return adoption.claim(owner, kind.selector(owner), candidates);
   }
 
-  private ReplicaPlan.Step step(ObjectNode owner, List<ObjectNode> active) {
+  private ReplicaPlan.Step step(ReplicaSet owner, List<Pod> active) {
     int wanted = ReplicaStatus.wanted(owner);
-    var related = active.size() > wanted ? related(owner) : List.<ObjectNode>of();
+    var related = active.size() > wanted ? related(owner) : List.<Pod>of();
     return ReplicaPlan.step(new ReplicaPlan.Observed(wanted, active, related, context.clock().instant()));
   }
 
   /** Pods of all that have the same controller as this owner, its own included. */
-  private List<ObjectNode> related(ObjectNode owner) {
+  private List<Pod> related(ReplicaSet owner) {
     var above = OwnerReferences.controllerUid(owner);
     var siblings = above.isEmpty() ? List.of(owner) : owners.controlledBy(above);
-    return siblings.stream().flatMap(sibling -> pods.controlledBy(Metadata.uid(sibling)).stream()).toList();
+    return siblings.stream().flatMap(sibling -> pods.controlledBy(sibling.uid()).stream()).toList();
   }
 
-  private void report(ObjectNode owner, List<ObjectNode> controlled, ObjectNode status) {
-    boolean changed = !Trees.same(owner.path("status"), status);
+  private void report(ReplicaSet owner, List<Pod> controlled, ReplicaSetStatus status) {
+    boolean changed = !owner.status().sameAs(status);
     if (kind == ReplicaKind.REPLICA_SET) {
       // A missing count equals 0, because servers before 1.35 drop the field and would get the same write each time.
-      long terminating = controlled.stream().filter(pod -> Metadata.isDeleting(pod) && !PodPhase.isEnded(pod)).count();
-      changed |= terminating != owner.path("status").path(TERMINATING).asLong(0);
-      status.put(TERMINATING, terminating);
+      long terminating = controlled.stream().filter(pod -> pod.isDeleting() && !PodPhases.isEnded(pod)).count();
+      changed |= terminating != owner.status().terminatingReplicas().orElse(0);
+      status.setTerminatingReplicas((int) terminating);
     }
     if (changed) {
-      var reported = owner.deepCopy();
-      reported.set("status", status);
-      context.client().updateStatus(kind.type(), reported);
+      context.client().updateStatus(owners.type(), owner.copy().setStatus(status));
     }
   }
 }

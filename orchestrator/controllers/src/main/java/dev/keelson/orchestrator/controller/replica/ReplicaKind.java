@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.replica;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 
 /** The differences between ReplicaSets and ReplicationControllers. */
 public enum ReplicaKind {
@@ -18,18 +18,16 @@ public enum ReplicaKind {
     };
   }
 
-  ResourceType type() {
-    return switch (this) {
-      case REPLICA_SET -> ResourceTypes.REPLICA_SETS;
-      case REPLICATION_CONTROLLER -> ResourceTypes.REPLICATION_CONTROLLERS;
-    };
+  /** A ReplicationController is viewed as a ReplicaSet, whose fields it shares except for the {@link #selector}. */
+  ObjectType<ReplicaSet> type() {
+    ObjectType<?> stored = this == REPLICA_SET ? ReplicaSet.TYPE : ReplicationController.TYPE;
+    return new ObjectType<>(stored.group(), stored.version(), stored.plural(), stored.kind(), ReplicaSet.VALUES);
   }
 
-  LabelSelector selector(JsonNode owner) {
-    var selector = owner.path("spec").path("selector");
+  LabelSelector selector(ReplicaSet owner) {
     return switch (this) {
-      case REPLICA_SET -> LabelSelector.of(selector);
-      case REPLICATION_CONTROLLER -> LabelSelector.ofLabels(selector);
+      case REPLICA_SET -> LabelSelector.of(owner.spec().selector());
+      case REPLICATION_CONTROLLER -> LabelSelector.ofLabels(ReplicationController.of(owner.json()).spec().selector());
     };
   }
 }

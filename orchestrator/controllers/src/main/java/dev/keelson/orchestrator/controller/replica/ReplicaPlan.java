@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.replica;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.DeletionOrder;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 
@@ -16,7 +16,7 @@ final class ReplicaPlan {
 
     record Create(int count) implements Step {}
 
-    record Delete(List<ObjectNode> pods) implements Step {
+    record Delete(List<Pod> pods) implements Step {
       public Delete {
         pods = List.copyOf(pods);
       }
@@ -29,7 +29,7 @@ final class ReplicaPlan {
    * @param active the owner's pods that neither ended nor end
    * @param related pods of the same work, those of other revisions included; only looked at when pods are too many
    */
-  record Observed(int wanted, List<ObjectNode> active, List<ObjectNode> related, Instant now) {}
+  record Observed(int wanted, List<Pod> active, List<Pod> related, Instant now) {}
 
   private ReplicaPlan() {}
 

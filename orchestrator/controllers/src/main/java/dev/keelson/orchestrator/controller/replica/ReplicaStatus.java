@@ -1,13 +1,12 @@
 package dev.keelson.orchestrator.controller.replica;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetStatus;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,37 +16,37 @@ import java.util.Optional;
 final class ReplicaStatus {
   private static final String FAILURE = "ReplicaFailure";
 
-  private final ObjectNode owner;
-  private final List<ObjectNode> active;
+  private final ReplicaSet owner;
+  private final List<Pod> active;
   private final Instant now;
 
-  ReplicaStatus(ObjectNode owner, List<ObjectNode> active, Instant now) {
+  ReplicaStatus(ReplicaSet owner, List<Pod> active, Instant now) {
     this.owner = owner;
     this.active = active;
     this.now = now;
   }
 
   /** With new numbers and the old conditions. */
-  ObjectNode counted() {
-    var status = owner.path("status") instanceof ObjectNode last ? last.deepCopy() : owner.objectNode();
-    var labels = LabelSelector.ofLabels(owner.path("spec").path("template").path("metadata").path("labels"));
-    long minReady = minReadySeconds(owner);
+  ReplicaSetStatus counted() {
+    var labels = LabelSelector.ofLabels(owner.spec().template().metadata().labels());
+    long minReady = owner.spec().minReadySeconds();
     int labeled = 0;
     int ready = 0;
     int available = 0;
     for (var pod : active) {
-      labeled += labels.matches(pod.path("metadata").path("labels")) ? 1 : 0;
+      labeled += labels.matches(pod.metadata().labels()) ? 1 : 0;
       if (Pods.isReady(pod)) {
         ready++;
         available += minReady == 0 || Pods.isAvailable(pod, minReady, now) ? 1 : 0;
       }
     }
-    status.put("replicas", active.size());
-    put(status, "fullyLabeledReplicas", labeled);
-    put(status, "readyReplicas", ready);
-    put(status, "availableReplicas", available);
-    put(status, "observedGeneration", Metadata.generation(owner));
-    return status;
+    return owner.status().copy()
+        .setReplicas(active.size())
+        .setFullyLabeledReplicas(labeled)
+        .setReadyReplicas(ready)
+        .setAvailableReplicas(available)
+        .setObservedGeneration(owner.metadata().generation())
+        .omitEmpty();
   }
 
   /**
@@ -55,37 +54,25 @@ final class ReplicaStatus {
    *
    * @param failure the API server's message
    */
-  ObjectNode after(Optional<String> failure) {
+  ReplicaSetStatus after(Optional<String> failure) {
     var status = counted();
     if (failure.isEmpty()) {
       Conditions.remove(status, FAILURE);
-    } else if (Conditions.in(status, FAILURE).isEmpty()) {
+    } else if (status.condition(FAILURE).isEmpty()) {
       var reason = active.size() < wanted(owner) ? "FailedCreate" : "FailedDelete";
-      Conditions.put(status, new Condition(FAILURE, "True", reason, failure.get()), Times.seconds(now));
+      Conditions.put(status, new Condition(FAILURE, "True", reason, failure.get()), now);
     }
     return status;
   }
 
   /** When the next ready pod becomes available by mere waiting. */
   Optional<Duration> nextAvailable() {
-    return minReadySeconds(owner) == 0 ? Optional.empty() : active.stream()
-        .flatMap(pod -> Pods.untilAvailable(pod, minReadySeconds(owner), now).stream())
+    return owner.spec().minReadySeconds() == 0 ? Optional.empty() : active.stream()
+        .flatMap(pod -> Pods.untilAvailable(pod, owner.spec().minReadySeconds(), now).stream())
         .min(Duration::compareTo);
   }
 
-  static int wanted(JsonNode owner) {
-    return owner.path("spec").path("replicas").asInt(1);
-  }
-
-  private static long minReadySeconds(JsonNode owner) {
-    return owner.path("spec").path("minReadySeconds").asLong(0);
-  }
-
-  private static void put(ObjectNode status, String field, long number) {
-    if (number == 0) {
-      status.remove(field);
-    } else {
-      status.put(field, number);
-    }
+  static int wanted(ReplicaSet owner) {
+    return owner.spec().replicas().orElse(1);
   }
 }

@@ -1,22 +1,19 @@
 package dev.keelson.orchestrator.controller.servicecidr;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.ServiceCidrs;
+import dev.keelson.orchestrator.types.networking.v1.IPAddress;
+import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
 import dev.keelson.orchestrator.value.IpNetwork;
-import dev.keelson.orchestrator.value.Times;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,14 +31,14 @@ public final class ServiceCidrController implements Controller {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer serviceCidrs;
-  private final Indexer addresses;
+  private final Lister<ServiceCIDR> serviceCidrs;
+  private final Lister<IPAddress> addresses;
 
   public ServiceCidrController(ControllerContext context) {
     this.client = context.client();
     this.clock = context.clock();
-    this.serviceCidrs = context.informers().of(ResourceTypes.SERVICE_CIDRS);
-    this.addresses = context.informers().of(ResourceTypes.IP_ADDRESSES);
+    this.serviceCidrs = context.informers().of(ServiceCIDR.TYPE);
+    this.addresses = context.informers().of(IPAddress.TYPE);
   }
 
   @Override
@@ -51,12 +48,12 @@ public final class ServiceCidrController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(ResourceTypes.SERVICE_CIDRS, changed -> Stream.concat(Stream.of(ObjectKey.of(changed)), deleting()));
-    sources.on(ResourceTypes.IP_ADDRESSES, _ -> deleting());
+    sources.on(ServiceCIDR.TYPE, changed -> Stream.concat(Stream.of(ObjectKey.of(changed)), deleting()));
+    sources.on(IPAddress.TYPE, _ -> deleting());
   }
 
   private Stream<ObjectKey> deleting() {
-    return serviceCidrs.all().stream().filter(Metadata::isDeleting).map(ObjectKey::of);
+    return serviceCidrs.all().stream().filter(ServiceCIDR::isDeleting).map(ObjectKey::of);
   }
 
   @Override
@@ -64,14 +61,14 @@ public final class ServiceCidrController implements Controller {
     return serviceCidrs.get(key).map(this::reconcile).orElse(Outcome.SETTLED);
   }
 
-  private Outcome reconcile(ObjectNode serviceCidr) {
-    boolean isProtected = Metadata.finalizers(serviceCidr).contains(FINALIZER);
-    if (!Metadata.isDeleting(serviceCidr)) {
+  private Outcome reconcile(ServiceCIDR serviceCidr) {
+    boolean isProtected = serviceCidr.metadata().finalizers().contains(FINALIZER);
+    if (!serviceCidr.isDeleting()) {
       report(isProtected ? serviceCidr : protect(serviceCidr, true), READY);
     } else if (isNeeded(serviceCidr)) {
       report(serviceCidr, TERMINATING);
     } else if (isProtected) {
-      var deleted = Instant.parse(Metadata.text(serviceCidr, "deletionTimestamp"));
+      var deleted = serviceCidr.metadata().deletionTimestamp().orElseThrow();
       var left = Duration.between(clock.instant(), deleted.plus(GRACE));
       if (left.isPositive()) {
         return Outcome.checkAgainAfter(left);
@@ -82,11 +79,11 @@ public final class ServiceCidrController implements Controller {
   }
 
   /** Whether a Service has an address in it that no remaining ServiceCIDR covers. */
-  private boolean isNeeded(ObjectNode serviceCidr) {
+  private boolean isNeeded(ServiceCIDR serviceCidr) {
     var own = ServiceCidrs.networks(serviceCidr);
-    var remaining = serviceCidrs.all().stream().filter(other -> !Metadata.isDeleting(other))
+    var remaining = serviceCidrs.all().stream().filter(other -> !other.isDeleting())
         .flatMap(other -> ServiceCidrs.networks(other).stream()).toList();
-    return addresses.all().stream().filter(ServiceCidrs::isAllocated).map(Metadata::name)
+    return addresses.all().stream().filter(ServiceCidrs::isAllocated).map(IPAddress::name)
         .anyMatch(address -> covers(own, address) && !covers(remaining, address));
   }
 
@@ -94,23 +91,23 @@ public final class ServiceCidrController implements Controller {
     return networks.stream().anyMatch(network -> network.hasHost(address));
   }
 
-  private ObjectNode protect(ObjectNode serviceCidr, boolean wanted) {
-    var finalizers = Metadata.finalizers(serviceCidr);
+  private ServiceCIDR protect(ServiceCIDR serviceCidr, boolean wanted) {
+    var changed = serviceCidr.copy();
+    var finalizers = changed.editMetadata().editFinalizers();
     finalizers.remove(FINALIZER);
     if (wanted) {
       finalizers.add(FINALIZER);
     }
-    var changed = serviceCidr.deepCopy();
-    Metadata.finalizers(changed, finalizers);
-    return client.update(ResourceTypes.SERVICE_CIDRS, changed);
+    changed.metadata().omitEmpty();
+    return client.update(ServiceCIDR.TYPE, changed);
   }
 
-  private void report(ObjectNode serviceCidr, Condition condition) {
-    if (Conditions.find(serviceCidr, condition.type())
-        .filter(known -> known.path("status").asText("").equals(condition.status())).isEmpty()) {
-      var changed = serviceCidr.deepCopy();
-      Conditions.put(changed.withObjectProperty("status"), condition, Times.seconds(clock.instant()));
-      client.updateStatus(ResourceTypes.SERVICE_CIDRS, changed);
+  private void report(ServiceCIDR serviceCidr, Condition condition) {
+    if (serviceCidr.status().condition(condition.type())
+        .filter(known -> known.status().equals(condition.status())).isEmpty()) {
+      var changed = serviceCidr.copy();
+      Conditions.put(changed.editStatus(), condition, clock.instant());
+      client.updateStatus(ServiceCIDR.TYPE, changed);
     }
   }
 }

@@ -1,11 +1,17 @@
 package dev.keelson.orchestrator.controller.stateful;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Templates;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** The name of an ordinal's pod, and its claims. */
 final class Identity {
@@ -16,63 +22,62 @@ final class Identity {
   }
 
   /** The pod of an ordinal, made from the template of a revision. */
-  static ObjectNode pod(StatefulSet set, int ordinal, JsonNode template, String revision) {
-    var pod = Templates.pod(template, set.object());
+  static Pod pod(StatefulSet set, int ordinal, PodTemplateSpec template, String revision) {
+    var pod = Templates.pod(template, set);
     var name = podName(set, ordinal);
-    var metadata = Metadata.of(pod).put("name", name);
-    metadata.remove("generateName");
-    label(metadata.withObjectProperty("labels"), name, ordinal).put(SetPod.REVISION, revision);
-    var spec = pod.withObjectProperty("spec").put("hostname", name);
-    if (!set.serviceName().isEmpty()) {
-      spec.put("subdomain", set.serviceName());
+    var labels = pod.editMetadata().setName(name).removeGenerateName().editLabels();
+    label(labels, name, ordinal);
+    labels.put(SetPod.REVISION, revision);
+    var spec = pod.editSpec().setHostname(name);
+    if (!set.spec().serviceName().isEmpty()) {
+      spec.setSubdomain(set.spec().serviceName());
     }
     mount(spec, set, ordinal);
     return pod;
   }
 
-  static ObjectNode label(ObjectNode labels, String name, int ordinal) {
-    return labels.put(SetPod.NAME, name).put(SetPod.INDEX, Integer.toString(ordinal));
+  static void label(Map<String, String> labels, String name, int ordinal) {
+    labels.put(SetPod.NAME, name);
+    labels.put(SetPod.INDEX, Integer.toString(ordinal));
   }
 
   /** Volumes of claims take the place of those of the same name in the template. */
-  private static void mount(ObjectNode spec, StatefulSet set, int ordinal) {
-    var volumes = JsonNodeFactory.instance.arrayNode();
-    for (var template : set.claimTemplates()) {
-      volumes.addObject().put("name", Metadata.name(template))
-          .putObject("persistentVolumeClaim").put("claimName", claimName(set, template, ordinal));
+  private static void mount(PodSpec spec, StatefulSet set, int ordinal) {
+    var volumes = new ArrayList<Volume>();
+    for (var template : set.spec().volumeClaimTemplates()) {
+      var source = PersistentVolumeClaimVolumeSource.empty().setClaimName(claimName(set, template, ordinal));
+      volumes.add(Volume.empty().setName(template.name()).setPersistentVolumeClaim(source));
     }
-    for (var volume : spec.path("volumes")) {
-      if (volumes.valueStream().noneMatch(own -> own.path("name").equals(volume.path("name")))) {
+    for (var volume : spec.volumes()) {
+      if (volumes.stream().noneMatch(own -> own.name().equals(volume.name()))) {
         volumes.add(volume);
       }
     }
     if (!volumes.isEmpty()) {
-      spec.set("volumes", volumes);
+      spec.setVolumes(volumes);
     }
   }
 
-  static String claimName(StatefulSet set, JsonNode template, int ordinal) {
-    return Metadata.name(template) + "-" + podName(set, ordinal);
+  static String claimName(StatefulSet set, PersistentVolumeClaim template, int ordinal) {
+    return template.name() + "-" + podName(set, ordinal);
   }
 
   /** Whether a claim has a name that one of an ordinal of the set has. */
   static boolean isClaimOf(StatefulSet set, String claim) {
-    return set.claimTemplates().valueStream().map(template -> Metadata.name(template) + "-")
+    return set.spec().volumeClaimTemplates().stream().map(template -> template.name() + "-")
         .anyMatch(prefix -> claim.startsWith(prefix)
             && SetPod.ordinal(set.name(), claim.substring(prefix.length())).isPresent());
   }
 
   /** A claim as it is created; it belongs to the set if it shall go with it. */
-  static ObjectNode claim(StatefulSet set, JsonNode template, int ordinal) {
-    var claim = (ObjectNode) template.deepCopy();
-    claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
-    var metadata = Metadata.of(claim)
-        .put("name", claimName(set, template, ordinal))
-        .put("namespace", Metadata.namespace(set.object()));
-    var labels = metadata.withObjectProperty("labels");
-    set.selectorLabels().properties().forEach(label -> labels.set(label.getKey(), label.getValue()));
-    if (set.deletesClaims()) {
-      metadata.putArray("ownerReferences").add(OwnerReferences.controlledBy(set.object()));
+  static PersistentVolumeClaim claim(StatefulSet set, PersistentVolumeClaim template, int ordinal) {
+    var claim = template.copy().setApiVersion("v1").setKind("PersistentVolumeClaim").removeStatus();
+    var metadata = claim.editMetadata()
+        .setName(claimName(set, template, ordinal))
+        .setNamespace(set.namespace());
+    metadata.editLabels().putAll(set.spec().selector().matchLabels());
+    if (StatefulSets.deletesClaims(set)) {
+      metadata.setOwnerReferences(List.of(OwnerReferences.controlledBy(set)));
     }
     return claim;
   }

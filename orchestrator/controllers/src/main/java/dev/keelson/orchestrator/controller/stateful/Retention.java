@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.controller.stateful;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import java.util.ArrayList;
 import java.util.Optional;
 
 /**
@@ -18,43 +20,38 @@ final class Retention {
    *
    * @param condemned whether the pod is too many
    */
-  static Optional<ObjectNode> changed(StatefulSet set, ObjectNode pod, boolean condemned, ObjectNode claim) {
-    var right = claim.deepCopy();
-    var metadata = Metadata.of(right);
-    metadata.remove("ownerReferences");
-    for (var reference : claim.path("metadata").path("ownerReferences")) {
-      if (!isOurs(reference, set, pod)) {
-        metadata.withArrayProperty("ownerReferences").add(reference.deepCopy());
-      }
+  static Optional<PersistentVolumeClaim> changed(
+      StatefulSet set, Pod pod, boolean condemned, PersistentVolumeClaim claim) {
+    var owners = new ArrayList<>(claim.metadata().ownerReferences());
+    owners.removeIf(reference -> isOurs(reference, set, pod));
+    owner(set, pod, condemned).map(OwnerReferences::controlledBy).ifPresent(owners::add);
+    if (owners.equals(claim.metadata().ownerReferences())) {
+      return Optional.empty();
     }
-    owner(set, pod, condemned).map(OwnerReferences::controlledBy)
-        .ifPresent(metadata.withArrayProperty("ownerReferences")::add);
-    if (metadata.path("ownerReferences").isEmpty()) {
-      metadata.remove("ownerReferences");
-    }
-    boolean same = Trees.same(metadata.path("ownerReferences"), claim.path("metadata").path("ownerReferences"));
-    return same ? Optional.empty() : Optional.of(right);
+    var changed = claim.copy();
+    changed.editMetadata().setOwnerReferences(owners).omitEmpty();
+    return Optional.of(changed);
   }
 
-  private static boolean isOurs(JsonNode reference, StatefulSet set, ObjectNode pod) {
-    var uid = reference.path("uid").asText();
-    return uid.equals(Metadata.uid(set.object())) || uid.equals(Metadata.uid(pod));
+  private static boolean isOurs(OwnerReference reference, StatefulSet set, Pod pod) {
+    var uid = reference.uid();
+    return uid.equals(set.uid()) || uid.equals(pod.uid());
   }
 
-  private static Optional<ObjectNode> owner(StatefulSet set, ObjectNode pod, boolean condemned) {
-    if (condemned && set.deletesClaimsWhenScaled()) {
+  private static Optional<ApiObject> owner(StatefulSet set, Pod pod, boolean condemned) {
+    if (condemned && StatefulSets.deletesClaimsWhenScaled(set)) {
       return Optional.of(pod);
     }
-    return set.deletesClaims() ? Optional.of(set.object()) : Optional.empty();
+    return StatefulSets.deletesClaims(set) ? Optional.of(set) : Optional.empty();
   }
 
   /** Whether the claim is deleted with an earlier pod of that name: the new pod waits for a new claim. */
-  static boolean isStale(JsonNode claim, String podName) {
-    for (var reference : claim.path("metadata").path("ownerReferences")) {
-      if (reference.path("kind").asText().equals("Pod") && reference.path("name").asText().equals(podName)) {
+  static boolean isStale(PersistentVolumeClaim claim, String podName) {
+    for (var reference : claim.metadata().ownerReferences()) {
+      if (reference.kind().equals("Pod") && reference.name().equals(podName)) {
         return true;
       }
     }
-    return Metadata.isDeleting(claim);
+    return claim.isDeleting();
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.stateful;
 
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ final class SetPlan {
     }
 
     boolean isAvailable(SetPod pod) {
-      return pod.isAvailable(set.minReadySeconds(), now);
+      return pod.isAvailable(set.spec().minReadySeconds(), now);
     }
   }
 
@@ -79,7 +80,7 @@ final class SetPlan {
   /** Whether the plan may go on behind them. */
   private boolean bringUp() {
     int creations = 0;
-    for (int ordinal = set.start(); set.hasOrdinal(ordinal); ordinal++) {
+    for (int ordinal = StatefulSets.start(set); StatefulSets.hasOrdinal(set, ordinal); ordinal++) {
       var pod = observed.pods().get(ordinal);
       if (pod == null) {
         actions.add(new Action.Create(ordinal, revisionFor(ordinal)));
@@ -90,7 +91,7 @@ final class SetPlan {
         keep(pod, ordinal);
       }
       boolean stands = pod != null && !pod.hasEnded() && !pod.isTerminating() && observed.isAvailable(pod);
-      if ((set.isOrdered() && !stands) || creations == CREATIONS_MAX) {
+      if ((StatefulSets.isOrdered(set) && !stands) || creations == CREATIONS_MAX) {
         return false;
       }
     }
@@ -110,19 +111,21 @@ final class SetPlan {
     if (!pod.knowsItself()) {
       actions.add(new Action.Relabel(pod));
     }
-    if (!set.claimTemplates().isEmpty()) {
+    if (!set.spec().volumeClaimTemplates().isEmpty()) {
       actions.add(new Action.Own(pod, ordinal));
     }
   }
 
   /** Pods below the partition keep their revision, also when they are created again. */
   private String revisionFor(int ordinal) {
-    return !set.updatesOnDelete() && ordinal - set.start() < set.partition() ? observed.current() : observed.update();
+    boolean keeps = !StatefulSets.updatesOnDelete(set)
+        && ordinal - StatefulSets.start(set) < StatefulSets.partition(set);
+    return keeps ? observed.current() : observed.update();
   }
 
   private List<SetPod> condemned() {
     return observed.pods().entrySet().stream()
-        .filter(entry -> !set.hasOrdinal(entry.getKey()))
+        .filter(entry -> !StatefulSets.hasOrdinal(set, entry.getKey()))
         .map(Map.Entry::getValue)
         .toList().reversed();
   }
@@ -136,7 +139,7 @@ final class SetPlan {
       if (!pod.isTerminating()) {
         actions.add(new Action.Condemn(pod));
       }
-      if (set.isOrdered()) {
+      if (StatefulSets.isOrdered(set)) {
         return false;
       }
     }
@@ -145,15 +148,15 @@ final class SetPlan {
 
   /** When scaling down, an unhealthy pod is only deleted before others if there is no unhealthy one below it. */
   private boolean mayGo(SetPod pod, Optional<SetPod> firstUnhealthy) {
-    return !set.isOrdered() || observed.isAvailable(pod) || firstUnhealthy.filter(pod::equals).isPresent();
+    return !StatefulSets.isOrdered(set) || observed.isAvailable(pod) || firstUnhealthy.filter(pod::equals).isPresent();
   }
 
   private void update() {
-    if (set.updatesOnDelete()) {
+    if (StatefulSets.updatesOnDelete(set)) {
       return;
     }
-    for (int index = set.replicas() - 1; index >= set.partition(); index--) {
-      var pod = observed.pods().get(set.start() + index);
+    for (int index = StatefulSets.replicas(set) - 1; index >= StatefulSets.partition(set); index--) {
+      var pod = observed.pods().get(StatefulSets.start(set) + index);
       if (pod == null) {
         return;
       }

@@ -1,20 +1,20 @@
 package dev.keelson.orchestrator.controller.stateful;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.pods.Pods;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.time.Instant;
 import java.util.OptionalInt;
 
 /** A pod that belongs to a stateful set. */
-record SetPod(ObjectNode object) {
+record SetPod(Pod object) {
   static final String REVISION = "controller-revision-hash";
   static final String NAME = "statefulset.kubernetes.io/pod-name";
   static final String INDEX = "apps.kubernetes.io/pod-index";
 
   String name() {
-    return Metadata.name(object);
+    return object.name();
   }
 
   /** The number after the set's name; empty if there is none. */
@@ -33,27 +33,27 @@ record SetPod(ObjectNode object) {
 
   /** The name of the revision that it was made from. */
   String revision() {
-    return object.path("metadata").path("labels").path(REVISION).asText("");
+    return object.label(REVISION);
   }
 
   boolean isPending() {
-    return PodPhase.of(object).equals("Pending");
+    return object.status().phase() == PodPhase.PENDING;
   }
 
   boolean isTerminating() {
-    return Pods.isDeleting(object);
+    return object.isDeleting();
   }
 
   boolean hasEnded() {
-    return PodPhase.isEnded(object);
+    return PodPhases.isEnded(object);
   }
 
   boolean hasFailed() {
-    return PodPhase.of(object).equals("Failed");
+    return object.status().phase() == PodPhase.FAILED;
   }
 
   boolean isRunningAndReady() {
-    return PodPhase.of(object).equals("Running") && Pods.isReady(object);
+    return object.status().phase() == PodPhase.RUNNING && Pods.isReady(object);
   }
 
   boolean isAvailable(long minReadySeconds, Instant now) {
@@ -66,6 +66,6 @@ record SetPod(ObjectNode object) {
 
   /** Whether its labels contain its name and index. */
   boolean knowsItself() {
-    return object.path("metadata").path("labels").path(NAME).asText("").equals(name());
+    return object.label(NAME).equals(name());
   }
 }

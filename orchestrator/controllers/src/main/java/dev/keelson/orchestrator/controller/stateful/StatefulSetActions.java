@@ -1,18 +1,17 @@
 package dev.keelson.orchestrator.controller.stateful;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.controller.history.RevisionData;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper.Revisions;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Executes plans, one action after the other. */
 final class StatefulSetActions {
@@ -45,12 +44,12 @@ final class StatefulSetActions {
   }
 
   private void announce(StatefulSet set, SetPod pod) {
-    var path = Metadata.namespace(set.object()) + "/" + set.name();
+    var path = set.namespace() + "/" + set.name();
     if (pod.hasFailed()) {
-      events.record(set.object(), EventType.WARNING, "RecreatingFailedPod",
+      events.record(set, EventType.WARNING, "RecreatingFailedPod",
           "StatefulSet %s is recreating failed Pod %s".formatted(path, pod.name()));
     } else {
-      events.record(set.object(), EventType.NORMAL, "RecreatingTerminatedPod",
+      events.record(set, EventType.NORMAL, "RecreatingTerminatedPod",
           "StatefulSet %s is recreating terminated Pod %s".formatted(path, pod.name()));
     }
   }
@@ -64,18 +63,18 @@ final class StatefulSetActions {
       throw refusal;
     }
     claims.ensure(set, ordinal);
-    var template = revisions.all().stream()
+    var source = revisions.all().stream()
         .filter(known -> known.name().equals(revision))
         .findFirst()
         .orElse(revisions.newest());
-    var pod = Identity.pod(set, ordinal, template.template(), template.name());
+    var pod = Identity.pod(set, ordinal, RevisionData.template(source), source.name());
     try {
-      client.create(ResourceTypes.PODS, Metadata.namespace(pod), pod);
-      recordEvent(set, "create", Metadata.name(pod));
+      client.create(Pod.TYPE, pod.namespace(), pod);
+      recordEvent(set, "create", pod.name());
     } catch (Refusal refusal) {
       // The cache is behind, or the name is taken: which of them, the next pass will see.
       if (refusal.reason() != Reason.ALREADY_EXISTS) {
-        fail(set, "create", Metadata.name(pod), refusal);
+        fail(set, "create", pod.name(), refusal);
       }
       throw refusal;
     }
@@ -83,8 +82,8 @@ final class StatefulSetActions {
 
   private void delete(StatefulSet set, SetPod pod) {
     try {
-      if (client.deleteIfThere(ResourceTypes.PODS, ObjectKey.of(pod.object()),
-          Deletion.background().ifUid(Metadata.uid(pod.object())))) {
+      if (client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod.object()),
+          Deletion.background().ifUid(pod.object().uid()))) {
         recordEvent(set, "delete", pod.name());
       }
     } catch (Refusal refusal) {
@@ -94,20 +93,20 @@ final class StatefulSetActions {
   }
 
   private void relabel(StatefulSet set, SetPod pod) {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    var metadata = patch.putObject("metadata").put("uid", Metadata.uid(pod.object()));
+    var patch = Pod.empty();
+    var metadata = patch.editMetadata().setUid(pod.object().uid());
     SetPod.ordinal(set.name(), pod.name())
-        .ifPresent(ordinal -> Identity.label(metadata.putObject("labels"), pod.name(), ordinal));
-    client.patch(ResourceTypes.PODS, ObjectKey.of(pod.object()), Patch.merge(patch));
+        .ifPresent(ordinal -> Identity.label(metadata.editLabels(), pod.name(), ordinal));
+    client.patch(Pod.TYPE, ObjectKey.of(pod.object()), Patch.merge(patch));
   }
 
   private void recordEvent(StatefulSet set, String verb, String pod) {
-    events.record(set.object(), EventType.NORMAL, reason("Successful", verb),
+    events.record(set, EventType.NORMAL, reason("Successful", verb),
         "%s Pod %s in StatefulSet %s successful".formatted(verb, pod, set.name()));
   }
 
   private void fail(StatefulSet set, String verb, String pod, Refusal refusal) {
-    events.record(set.object(), EventType.WARNING, reason("Failed", verb),
+    events.record(set, EventType.WARNING, reason("Failed", verb),
         "%s Pod %s in StatefulSet %s failed error: %s".formatted(verb, pod, set.name(), refusal.text()));
   }
 

@@ -1,25 +1,27 @@
 package dev.keelson.orchestrator.controller.stateful;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.history.Naming;
-import dev.keelson.orchestrator.controller.history.Revision;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper.Revisions;
+import dev.keelson.orchestrator.controller.history.RevisionOwner;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSetStatus;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,10 +35,10 @@ import java.util.stream.Stream;
 public final class StatefulSetController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
-  private final Indexer sets;
-  private final Indexer pods;
-  private final Orphans orphans;
-  private final Adoption adoption;
+  private final Lister<StatefulSet> sets;
+  private final Lister<Pod> pods;
+  private final Orphans<Pod> orphans;
+  private final Adoption<Pod> adoption;
   private final RevisionKeeper revisions;
   private final StatefulSetActions actions;
   private final SlowStart slowStart;
@@ -45,14 +47,14 @@ public final class StatefulSetController implements Controller {
     slowStart = new SlowStart(context.threads());
     client = context.client();
     clock = context.clock();
-    sets = context.informers().of(ResourceTypes.STATEFUL_SETS);
-    pods = context.informers().of(ResourceTypes.PODS);
-    orphans = new Orphans(pods);
-    adoption = new Adoption(client, ResourceTypes.STATEFUL_SETS, ResourceTypes.PODS);
-    revisions = new RevisionKeeper(client, ResourceTypes.STATEFUL_SETS,
-        context.informers().of(ResourceTypes.CONTROLLER_REVISIONS), Naming.STATEFUL_SET);
+    sets = context.informers().of(StatefulSet.TYPE);
+    pods = context.informers().of(Pod.TYPE);
+    orphans = new Orphans<>(pods);
+    adoption = new Adoption<>(client, StatefulSet.TYPE, Pod.TYPE);
+    revisions = new RevisionKeeper(client, StatefulSet.TYPE,
+        context.informers().of(ControllerRevision.TYPE), Naming.STATEFUL_SET);
     actions = new StatefulSetActions(client, context.events(), new ClaimKeeper(
-        client, context.events(), context.informers().of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS)));
+        client, context.events(), context.informers().of(PersistentVolumeClaim.TYPE)));
   }
 
   @Override
@@ -62,50 +64,50 @@ public final class StatefulSetController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.STATEFUL_SETS);
-    sources.on(ResourceTypes.CONTROLLER_REVISIONS, (_, after) -> after.ifPresent(revisions::noted));
-    sources.on(ResourceTypes.PODS, (before, after) -> {
+    sources.onEach(StatefulSet.TYPE);
+    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::noted));
+    sources.on(Pod.TYPE, (before, after) -> {
       after.ifPresent(orphans::noted);
       Stream.of(before, after).flatMap(Optional::stream).flatMap(this::setsOf).distinct().forEach(sources::wake);
     });
     // What a pod waits for may be that an earlier claim of its name is gone.
-    sources.on(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, (before, after) -> {
+    sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       if (after.isEmpty()) {
         before.stream().flatMap(this::setsWithClaim).forEach(sources::wake);
       }
     });
   }
 
-  private Stream<ObjectKey> setsWithClaim(ObjectNode claim) {
-    return sets.inNamespace(Metadata.namespace(claim)).stream()
-        .filter(set -> Identity.isClaimOf(new StatefulSet(set), Metadata.name(claim)))
+  private Stream<ObjectKey> setsWithClaim(PersistentVolumeClaim claim) {
+    return sets.inNamespace(claim.namespace()).stream()
+        .filter(set -> Identity.isClaimOf(set, claim.name()))
         .map(ObjectKey::of);
   }
 
-  private Stream<ObjectKey> setsOf(ObjectNode pod) {
-    var namespace = Metadata.namespace(pod);
+  private Stream<ObjectKey> setsOf(Pod pod) {
+    var namespace = pod.namespace();
     if (OwnerReferences.controller(pod).isPresent()) {
-      return OwnerReferences.controllerName(pod, "apps", "StatefulSet").stream()
+      return OwnerReferences.controllerName(pod, StatefulSet.TYPE).stream()
           .map(name -> new ObjectKey(namespace, name));
     }
-    var labels = pod.path("metadata").path("labels");
+    var labels = pod.metadata().labels();
     return sets.inNamespace(namespace).stream()
-        .filter(set -> new StatefulSet(set).selector().matches(labels))
+        .filter(set -> LabelSelector.of(set.spec().selector()).matches(labels))
         .map(ObjectKey::of);
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    return sets.get(key).map(StatefulSet::new).map(this::pass).orElse(Outcome.SETTLED);
+    return sets.get(key).map(this::pass).orElse(Outcome.SETTLED);
   }
 
   private Outcome pass(StatefulSet set) {
-    var history = revisions.of(set.object());
+    var history = revisions.of(RevisionOwner.of(set));
     var observed = observe(set, history);
     var work = slowStart.run(SetPlan.actions(observed).stream()
         .<Runnable>map(action -> () -> actions.carryOut(set, action, history))
         .toList());
-    revisions.trim(history, live(observed), set.revisionHistoryLimit());
+    revisions.trim(history, live(observed), set.spec().revisionHistoryLimit().orElse(10));
     write(set, SetStatus.of(observed, history.collisions()));
     var failure = work.failure().filter(refusal -> !PodWriter.isNamespaceEnding(refusal));
     return failure.<Outcome>map(Outcome.RetryWithBackoff::new)
@@ -114,19 +116,20 @@ public final class StatefulSetController implements Controller {
   }
 
   private SetPlan.Observed observe(StatefulSet set, Revisions history) {
-    var current = history.all().stream().map(Revision::name).filter(set.currentRevision()::equals).findFirst();
+    var current = history.all().stream().map(ControllerRevision::name)
+        .filter(set.status().currentRevision()::equals).findFirst();
     var newest = history.newest().name();
     return new SetPlan.Observed(set, podsOf(set), current.orElse(newest), newest, clock.instant());
   }
 
   /** Pods with a name of the set; others are ignored, whatever their labels are. */
   private Map<Integer, SetPod> podsOf(StatefulSet set) {
-    var candidates = new ArrayList<>(pods.controlledBy(Metadata.uid(set.object())));
-    candidates.addAll(orphans.in(Metadata.namespace(set.object())));
-    candidates.removeIf(pod -> SetPod.ordinal(set.name(), Metadata.name(pod)).isEmpty());
+    var candidates = new ArrayList<>(pods.controlledBy(set.uid()));
+    candidates.addAll(orphans.in(set.namespace()));
+    candidates.removeIf(pod -> SetPod.ordinal(set.name(), pod.name()).isEmpty());
     var byOrdinal = new HashMap<Integer, SetPod>();
-    for (var pod : adoption.claim(set.object(), set.selector(), candidates)) {
-      SetPod.ordinal(set.name(), Metadata.name(pod)).ifPresent(ordinal -> byOrdinal.put(ordinal, new SetPod(pod)));
+    for (var pod : adoption.claim(set, LabelSelector.of(set.spec().selector()), candidates)) {
+      SetPod.ordinal(set.name(), pod.name()).ifPresent(ordinal -> byOrdinal.put(ordinal, new SetPod(pod)));
     }
     return byOrdinal;
   }
@@ -139,11 +142,9 @@ public final class StatefulSetController implements Controller {
     return live;
   }
 
-  private void write(StatefulSet set, ObjectNode status) {
-    if (!Trees.same(status, set.object().path("status"))) {
-      var changed = set.object().deepCopy();
-      changed.set("status", status);
-      client.updateStatus(ResourceTypes.STATEFUL_SETS, changed);
+  private void write(StatefulSet set, StatefulSetStatus status) {
+    if (!status.sameAs(set.status())) {
+      client.updateStatus(StatefulSet.TYPE, set.copy().setStatus(status));
     }
   }
 }

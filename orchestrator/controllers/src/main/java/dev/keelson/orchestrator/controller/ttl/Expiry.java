@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.controller.ttl;
 
-import dev.keelson.orchestrator.controller.job.Job;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.controller.job.Jobs;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.batch.v1.JobCondition;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,15 +13,15 @@ final class Expiry {
 
   /** Empty for jobs that are not finished, have no time to live, or are being deleted already. */
   static Optional<Instant> of(Job job) {
-    var seconds = job.object().path("spec").path("ttlSecondsAfterFinished");
-    if (!seconds.isNumber() || job.isDeleting()) {
+    var seconds = job.spec().ttlSecondsAfterFinished();
+    if (seconds.isEmpty() || job.isDeleting()) {
       return Optional.empty();
     }
-    return Stream.of(Job.COMPLETE, Job.FAILED)
-        .filter(type -> Conditions.isTrue(job.object(), type))
-        .flatMap(type -> Conditions.find(job.object(), type).stream())
-        .flatMap(condition -> Pods.time(condition.path("lastTransitionTime")).stream())
+    return Stream.of(Jobs.COMPLETE, Jobs.FAILED)
+        .flatMap(type -> job.status().condition(type).stream())
+        .filter(JobCondition::isTrue)
+        .flatMap(condition -> condition.lastTransitionTime().stream())
         .findFirst()
-        .map(finished -> finished.plusSeconds(seconds.asLong()));
+        .map(finished -> finished.plusSeconds(seconds.getAsInt()));
   }
 }

@@ -1,19 +1,16 @@
 package dev.keelson.orchestrator.controller.ttl;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.job.Job;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -21,12 +18,12 @@ import java.util.Optional;
 /** Deletes finished jobs with their pods after {@code ttlSecondsAfterFinished}. */
 public final class ExpiryController implements Controller {
   private final ApiClient client;
-  private final Indexer jobs;
+  private final Lister<Job> jobs;
   private final InstantSource clock;
 
   public ExpiryController(ControllerContext context) {
     client = context.client();
-    jobs = context.informers().of(ResourceTypes.JOBS);
+    jobs = context.informers().of(Job.TYPE);
     clock = context.clock();
   }
 
@@ -37,7 +34,7 @@ public final class ExpiryController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.JOBS);
+    sources.onEach(Job.TYPE);
   }
 
   @Override
@@ -49,20 +46,19 @@ public final class ExpiryController implements Controller {
     return left.get().isPositive() ? Outcome.checkAgainAfter(left.get()) : expire(key);
   }
 
-  private Optional<Duration> left(ObjectNode job) {
-    return Expiry.of(new Job(job)).map(end -> Duration.between(clock.instant(), end));
+  private Optional<Duration> left(Job job) {
+    return Expiry.of(job).map(end -> Duration.between(clock.instant(), end));
   }
 
   /** Reads the job again, because its time may have been extended, and a deletion cannot be undone. */
   private Outcome expire(ObjectKey key) {
     try {
-      var job = client.get(ResourceTypes.JOBS, key);
+      var job = client.get(Job.TYPE, key);
       var left = left(job);
       if (left.isEmpty() || left.get().isPositive()) {
         return left.map(Outcome::checkAgainAfter).orElse(Outcome.SETTLED);
       }
-      client.delete(ResourceTypes.JOBS, key,
-          Deletion.foreground().ifUid(Metadata.uid(job)).ifVersion(Metadata.resourceVersion(job)));
+      client.delete(Job.TYPE, key, Deletion.foreground().ifUid(job.uid()).ifVersion(job.metadata().resourceVersion()));
       return Outcome.SETTLED;
     } catch (Refusal refusal) {
       if (refusal.reason() == Reason.NOT_FOUND) {

@@ -1,29 +1,29 @@
 package dev.keelson.orchestrator.controller.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttributesClass;
 import dev.keelson.orchestrator.volume.AttributesClasses;
-import java.util.stream.Stream;
 
 /** Keeps a deleted VolumeAttributesClass as long as a volume or a claim refers to it. */
 public final class AttributesClassProtectionController implements Controller {
   private final ApiClient client;
-  private final Indexer classes;
-  private final Indexer volumes;
-  private final Indexer claims;
+  private final Lister<VolumeAttributesClass> classes;
+  private final Lister<PersistentVolume> volumes;
+  private final Lister<PersistentVolumeClaim> claims;
 
   public AttributesClassProtectionController(ControllerContext context) {
     this.client = context.client();
-    this.classes = context.informers().of(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES);
-    this.volumes = context.informers().of(ResourceTypes.PERSISTENT_VOLUMES);
-    this.claims = context.informers().of(ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
+    this.classes = context.informers().of(VolumeAttributesClass.TYPE);
+    this.volumes = context.informers().of(PersistentVolume.TYPE);
+    this.claims = context.informers().of(PersistentVolumeClaim.TYPE);
   }
 
   @Override
@@ -33,25 +33,21 @@ public final class AttributesClassProtectionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES);
-    sources.on(ResourceTypes.PERSISTENT_VOLUMES, AttributesClassProtectionController::classesOf);
-    sources.on(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, AttributesClassProtectionController::classesOf);
-  }
-
-  private static Stream<ObjectKey> classesOf(ObjectNode volumeOrClaim) {
-    return AttributesClasses.referenced(volumeOrClaim).stream().map(ObjectKey::of);
+    sources.onEach(VolumeAttributesClass.TYPE);
+    sources.on(PersistentVolume.TYPE, volume -> AttributesClasses.referenced(volume).stream().map(ObjectKey::of));
+    sources.on(PersistentVolumeClaim.TYPE, claim -> AttributesClasses.referenced(claim).stream().map(ObjectKey::of));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     classes.get(key)
         .flatMap(attributes -> Protection.OF_ATTRIBUTES_CLASSES.change(attributes, () -> isUsed(key)))
-        .ifPresent(changed -> client.update(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES, changed));
+        .ifPresent(changed -> client.update(VolumeAttributesClass.TYPE, changed));
     return Outcome.SETTLED;
   }
 
   private boolean isUsed(ObjectKey key) {
-    return Stream.concat(volumes.all().stream(), claims.all().stream())
-        .flatMap(AttributesClassProtectionController::classesOf).anyMatch(key::equals);
+    return volumes.all().stream().anyMatch(volume -> AttributesClasses.referenced(volume).contains(key.name()))
+        || claims.all().stream().anyMatch(claim -> AttributesClasses.referenced(claim).contains(key.name()));
   }
 }

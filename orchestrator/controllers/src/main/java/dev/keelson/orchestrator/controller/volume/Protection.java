@@ -1,21 +1,28 @@
 package dev.keelson.orchestrator.controller.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttributesClass;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Adds and removes the finalizer that keeps an object while it is used. */
-record Protection(String finalizer) {
-  static final Protection OF_CLAIMS = new Protection("kubernetes.io/pvc-protection");
-  static final Protection OF_VOLUMES = new Protection("kubernetes.io/pv-protection");
-  static final Protection OF_ATTRIBUTES_CLASSES = new Protection("kubernetes.io/vac-protection");
+record Protection<T extends ApiObject>(ObjectType<T> type, String finalizer) {
+  static final Protection<PersistentVolumeClaim> OF_CLAIMS =
+      new Protection<>(PersistentVolumeClaim.TYPE, "kubernetes.io/pvc-protection");
+  static final Protection<PersistentVolume> OF_VOLUMES =
+      new Protection<>(PersistentVolume.TYPE, "kubernetes.io/pv-protection");
+  static final Protection<VolumeAttributesClass> OF_ATTRIBUTES_CLASSES =
+      new Protection<>(VolumeAttributesClass.TYPE, "kubernetes.io/vac-protection");
 
   /** The object to write, if its finalizer has to change: added while it exists, removed when it is no longer used. */
-  Optional<ObjectNode> change(ObjectNode object, BooleanSupplier used) {
-    var finalizers = Metadata.finalizers(object);
+  Optional<T> change(T object, BooleanSupplier used) {
+    var finalizers = new ArrayList<>(object.metadata().finalizers());
     boolean isProtected = finalizers.contains(finalizer);
-    if (Metadata.isDeleting(object)) {
+    if (object.isDeleting()) {
       if (!isProtected || used.getAsBoolean()) {
         return Optional.empty();
       }
@@ -25,8 +32,8 @@ record Protection(String finalizer) {
     } else {
       finalizers.add(finalizer);
     }
-    var changed = object.deepCopy();
-    Metadata.finalizers(changed, finalizers);
+    var changed = type.view(object.copy().json());
+    changed.editMetadata().setFinalizers(finalizers).omitEmpty();
     return Optional.of(changed);
   }
 }

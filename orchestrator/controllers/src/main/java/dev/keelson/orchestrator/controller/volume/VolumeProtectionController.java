@@ -2,21 +2,22 @@ package dev.keelson.orchestrator.controller.volume;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 
 /** Keeps a deleted volume as long as it is bound to a claim. */
 public final class VolumeProtectionController implements Controller {
   private final ApiClient client;
-  private final Indexer volumes;
+  private final Lister<PersistentVolume> volumes;
 
   public VolumeProtectionController(ControllerContext context) {
     this.client = context.client();
-    this.volumes = context.informers().of(ResourceTypes.PERSISTENT_VOLUMES);
+    this.volumes = context.informers().of(PersistentVolume.TYPE);
   }
 
   @Override
@@ -26,15 +27,15 @@ public final class VolumeProtectionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(ResourceTypes.PERSISTENT_VOLUMES);
+    sources.onEach(PersistentVolume.TYPE);
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     volumes.get(key)
         .flatMap(volume -> Protection.OF_VOLUMES.change(volume,
-            () -> volume.path("status").path("phase").asText("").equals("Bound")))
-        .ifPresent(changed -> client.update(ResourceTypes.PERSISTENT_VOLUMES, changed));
+            () -> volume.status().phase() == PersistentVolumePhase.BOUND))
+        .ifPresent(changed -> client.update(PersistentVolume.TYPE, changed));
     return Outcome.SETTLED;
   }
 }

@@ -4,31 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.account.TokenSecretPlan.Step;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TokenSecretPlanTest {
-  private static final ObjectNode ACCOUNT = Yaml.object("metadata: {name: robot, namespace: n, uid: u1}");
+  private static final ServiceAccount ACCOUNT =
+      ServiceAccount.of(Yaml.object("metadata: {name: robot, namespace: n, uid: u1}"));
 
-  private static ObjectNode secret(String more) {
-    return Yaml.object("""
+  private static Secret secret(String more) {
+    return Secret.of(Yaml.object("""
         metadata: {name: s, namespace: n, annotations: {kubernetes.io/service-account.name: robot%s}}
         type: kubernetes.io/service-account-token
-        """.formatted(more));
+        """.formatted(more)));
   }
 
-  private static Step step(ObjectNode secret, Optional<ObjectNode> account) {
+  private static Step step(Secret secret, Optional<ServiceAccount> account) {
     return TokenSecretPlan.step(secret, account, "CA", () -> "token");
   }
 
   @Test
   void an_empty_secret_is_filled_and_then_left_alone() {
     var filled = assertInstanceOf(Step.Write.class, step(secret(""), Optional.of(ACCOUNT))).secret();
-    assertEquals("{\"ca.crt\":\"Q0E=\",\"namespace\":\"bg==\",\"token\":\"dG9rZW4=\"}", filled.path("data").toString());
-    assertEquals("u1", filled.path("metadata").path("annotations").path(TokenSecretPlan.ACCOUNT_UID).asText());
+    assertEquals("{\"ca.crt\":\"Q0E=\",\"namespace\":\"bg==\",\"token\":\"dG9rZW4=\"}",
+        filled.json().path("data").toString());
+    assertEquals("u1",
+        filled.json().path("metadata").path("annotations").path(TokenSecretPlan.ACCOUNT_UID).asText());
     assertEquals(new Step.Nothing(), step(filled, Optional.of(ACCOUNT)));
   }
 
@@ -36,7 +40,7 @@ class TokenSecretPlanTest {
   void a_token_is_kept_when_the_authority_changes() {
     var filled = assertInstanceOf(Step.Write.class, step(secret(""), Optional.of(ACCOUNT))).secret();
     var again = TokenSecretPlan.step(filled, Optional.of(ACCOUNT), "NEW", () -> "other");
-    var data = assertInstanceOf(Step.Write.class, again).secret().path("data");
+    var data = assertInstanceOf(Step.Write.class, again).secret().json().path("data");
     assertEquals("TkVX dG9rZW4=", data.path("ca.crt").asText() + " " + data.path("token").asText());
   }
 
@@ -49,7 +53,7 @@ class TokenSecretPlanTest {
 
   @Test
   void other_secrets_are_none_of_ours() {
-    assertFalse(TokenSecretPlan.isToken(Yaml.object("type: Opaque")));
-    assertFalse(TokenSecretPlan.isToken(Yaml.object("type: kubernetes.io/service-account-token")));
+    assertFalse(TokenSecretPlan.isToken(Secret.of(Yaml.object("type: Opaque"))));
+    assertFalse(TokenSecretPlan.isToken(Secret.of(Yaml.object("type: kubernetes.io/service-account-token"))));
   }
 }

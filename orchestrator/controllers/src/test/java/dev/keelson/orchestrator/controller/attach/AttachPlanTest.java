@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.controller.attach;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class AttachPlanTest {
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
-  private static final CsiVolume VOLUME =
-      CsiVolume.of(Yaml.object("{metadata: {name: v}, spec: {csi: {driver: d, volumeHandle: 'a^b'}}}")).orElseThrow();
+  private static final CsiVolume VOLUME = CsiVolume.of(PersistentVolume.of(
+      Yaml.object("{metadata: {name: v}, spec: {csi: {driver: d, volumeHandle: 'a^b'}}}"))).orElseThrow();
   private static final String NAME = VOLUME.attachmentName("n");
 
   /** {@code facts}: a pod needs it, the node has it in use, the timeout is disabled. */
@@ -60,15 +63,16 @@ final class AttachPlanTest {
   }
 
   private static List<Attachment> attachments(String state) {
-    return state.equals("none") ? List.of() : List.of(new Attachment(Yaml.object(
+    return state.equals("none") ? List.of() : List.of(new Attachment(VolumeAttachment.of(Yaml.object(
         "{metadata: {name: %s, deletionTimestamp: %s}, status: {attached: %s}}"
-            .formatted(NAME, state.equals("detaching") ? NOW : "null", !state.equals("attaching")))));
+            .formatted(NAME, state.equals("detaching") ? NOW : "null", !state.equals("attaching"))))));
   }
 
   @Test
   void a_silent_attacher_is_reported_once_every_two_minutes() {
-    var demand = Optional.of(new Demand(VOLUME, List.of(Yaml.object("{metadata: {uid: p}}"))));
-    var attachment = new Attachment(Yaml.object("{metadata: {creationTimestamp: '%s'}}".formatted(NOW)));
+    var demand = Optional.of(new Demand(VOLUME, List.of(Pod.of(Yaml.object("{metadata: {uid: p}}")))));
+    var attachment =
+        new Attachment(VolumeAttachment.of(Yaml.object("{metadata: {creationTimestamp: '%s'}}".formatted(NOW))));
     var events = new ArrayList<String>();
     var recorded = Set.<Warnings.Warning>of();
     for (int seconds : List.of(119, 120, 239, 240)) {

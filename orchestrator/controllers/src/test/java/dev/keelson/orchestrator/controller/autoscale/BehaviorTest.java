@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,8 @@ final class BehaviorTest {
   private final Recommendations lately = new Recommendations();
 
   private static Behavior behavior(String up, String down) {
-    return Behavior.of(Yaml.object("""
-        {spec: {behavior: {scaleUp: {%s}, scaleDown: {%s}}}}""".formatted(up, down))).orElseThrow();
+    return Behavior.of(HorizontalPodAutoscaler.of(Yaml.object("""
+        {spec: {behavior: {scaleUp: {%s}, scaleDown: {%s}}}}""".formatted(up, down)))).orElseThrow();
   }
 
   /** The rows of the Kubernetes documentation, and those that are easily got wrong. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +57,7 @@ final class UsagePlanTest {
   @Test
   void sidecars_count_with_what_they_request() {
     var pod = pod("p0", "Running");
-    pod.withObjectProperty("spec").set("initContainers", Yaml.node("[{name: s, restartPolicy: Always, resources:"
+    pod.tree().withObjectProperty("spec").set("initContainers", Yaml.node("[{name: s, restartPolicy: Always, resources:"
         + " {requests: {cpu: '1'}}}, {name: i}]"));
     var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
     var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL)
@@ -67,7 +69,7 @@ final class UsagePlanTest {
   @CsvSource({"'{}', 530, 100", "'{scaleUp: {tolerance: 10m}}', 530, 106", "'{scaleUp: {tolerance: 10m}}', 470, 100",
       "'{}', 400, 80", "'{scaleDown: {tolerance: 300m}}', 400, 100", "'{scaleDown: {tolerance: 300m}}', 600, 120"})
   void each_direction_has_its_own_tolerance(String behavior, long milli, int replicas) {
-    var tolerance = Tolerance.of(Yaml.object("{spec: {behavior: " + behavior + "}}"));
+    var tolerance = Tolerance.of(HorizontalPodAutoscaler.of(Yaml.object("{spec: {behavior: " + behavior + "}}")));
     assertEquals(replicas, new ValuePlan(milli * 100, 500, tolerance).replicasForEach(100));
     var measured = Map.of("p0", new Measured(milli, NOW, Duration.ofMinutes(1)));
     assertEquals(replicas == 100, new UsagePlan("cpu", "", new Target.Average(500), tolerance)
@@ -77,7 +79,7 @@ final class UsagePlanTest {
   @Test
   void a_pod_level_request_replaces_those_of_the_containers() {
     var pod = pod("p0", "Running");
-    pod.withObjectProperty("spec").set("resources", Yaml.node("{requests: {cpu: '2'}}"));
+    pod.tree().withObjectProperty("spec").set("resources", Yaml.node("{requests: {cpu: '2'}}"));
     var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
     var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL)
         .propose(1, List.of(pod), measured, NOW);
@@ -87,7 +89,7 @@ final class UsagePlanTest {
   @Test
   void a_pod_without_a_request_leaves_utilization_unknown() {
     var pod = pod("p0", "Running");
-    ((ObjectNode) pod.at("/spec/containers/0")).remove("resources");
+    ((ObjectNode) pod.json().at("/spec/containers/0")).remove("resources");
     var measured = new HashMap<String, Measured>();
     measured.put("p0", new Measured(100, NOW, Duration.ofMinutes(1)));
     var plan = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL);
@@ -131,7 +133,7 @@ final class UsagePlanTest {
   }
 
   private static UsagePlan.Proposal propose(Target target, int current, String uses) {
-    var pods = new ArrayList<ObjectNode>();
+    var pods = new ArrayList<Pod>();
     var measured = new HashMap<String, Measured>();
     for (var use : uses.split(" ", -1)) {
       var name = "p" + pods.size();
@@ -144,14 +146,14 @@ final class UsagePlanTest {
     return new UsagePlan("cpu", "", target, Tolerance.USUAL).propose(current, pods, measured, NOW);
   }
 
-  private static ObjectNode pod(String name, String phase) {
-    return Yaml.object("""
+  private static Pod pod(String name, String phase) {
+    return Pod.of(Yaml.object("""
         metadata: {name: %s}
         spec: {containers: [{name: c, resources: {requests: {cpu: "1"}}}]}
         status:
           phase: %s
           startTime: "2026-11-21T11:00:00Z"
           conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-21T11:00:10Z"}]
-        """.formatted(name, phase));
+        """.formatted(name, phase)));
   }
 }

@@ -2,11 +2,12 @@ package dev.keelson.orchestrator.controller.binding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.volume.ClaimView;
-import dev.keelson.orchestrator.volume.VolumeView;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,15 +16,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of claims and volumes, row by row. */
 final class BindingPlanTest {
-  private static ObjectNode volume(String name, int size, String spec) {
-    return Yaml.object("""
+  private static PersistentVolume volume(String name, int size, String spec) {
+    return PersistentVolume.of(Yaml.object("""
         metadata: {name: %s, labels: {disk: %s}}
         spec: {capacity: {storage: %dGi}, accessModes: [ReadWriteOnce, ReadOnlyMany], storageClassName: slow%s}
         status: {phase: Available}
-        """.formatted(name, name, size, spec.isEmpty() ? "" : ", " + spec));
+        """.formatted(name, name, size, spec.isEmpty() ? "" : ", " + spec)));
   }
 
-  private static final List<ObjectNode> VOLUMES = List.of(
+  private static final List<PersistentVolume> VOLUMES = List.of(
       volume("large", 9, ""), volume("fits", 5, ""), volume("small", 1, ""),
       volume("other-class", 5, "storageClassName: fast"), volume("raw", 5, "volumeMode: Block"),
       volume("mine", 20, "claimRef: {namespace: default, name: promised}"),
@@ -65,32 +66,31 @@ final class BindingPlanTest {
       "c        | volume.kubernetes.io/selected-node: n1   | Provision example.com/disk"})
   void some_wait_for_their_pod(String name, String annotation, String step) {
     var claim = claim(name, annotation == null ? "" : annotation, "3Gi", "storageClassName: slow");
-    assertEquals(step, text(ClaimPlan.of(new ClaimView(claim), VOLUMES, storageClass("WaitForFirstConsumer"))));
+    assertEquals(step, text(ClaimPlan.of(claim, VOLUMES, storageClass("WaitForFirstConsumer"))));
   }
 
-  private static ObjectNode claim(String name, String annotation, String size, String spec) {
-    return Yaml.object("""
+  private static PersistentVolumeClaim claim(String name, String annotation, String size, String spec) {
+    return PersistentVolumeClaim.of(Yaml.object("""
         metadata: {name: %s, namespace: default, uid: u1, annotations: {%s}}
         spec: {resources: {requests: {storage: %s}}, accessModes: [ReadWriteOnce], %s}
-        """.formatted(name, annotation, size, spec));
+        """.formatted(name, annotation, size, spec)));
   }
 
-  private static Optional<ObjectNode> storageClass(String mode) {
+  private static Optional<StorageClass> storageClass(String mode) {
     return Optional.of(Yaml.object("{metadata: {name: slow}, provisioner: example.com/disk, volumeBindingMode: %s}"
-        .formatted(mode)));
+        .formatted(mode))).map(StorageClass::of);
   }
 
-  private static String text(ObjectNode claim) {
-    var view = new ClaimView(claim);
-    return text(ClaimPlan.of(view, VOLUMES,
-        view.storageClass().equals("slow") ? storageClass("Immediate") : Optional.empty()));
+  private static String text(PersistentVolumeClaim claim) {
+    return text(ClaimPlan.of(claim, VOLUMES,
+        VolumeClaims.storageClass(claim).equals("slow") ? storageClass("Immediate") : Optional.empty()));
   }
 
   private static String text(ClaimStep step) {
     return switch (step) {
       case ClaimStep.Wait _ -> "Wait";
       case ClaimStep.Report(var _, var reason, var _) -> "Report " + reason;
-      case ClaimStep.Bind(var volume) -> "Bind " + Metadata.name(volume);
+      case ClaimStep.Bind(var volume) -> "Bind " + volume.name();
       case ClaimStep.Provision(var provisioner) -> "Provision " + provisioner;
       case ClaimStep.Lose(var reason, var _) -> "Lose " + reason;
     };
@@ -119,7 +119,7 @@ final class BindingPlanTest {
     var named = Optional.ofNullable(claim).map(text -> text.split(" ", -1)).map(words -> Yaml.object(
         "{metadata: {name: c, uid: %s}, spec: {volumeName: '%s'}}".formatted(
             words[0], words[1].equals("-") ? "" : words[1])));
-    var actual = VolumePlan.of(new VolumeView(volume), named);
+    var actual = VolumePlan.of(PersistentVolume.of(volume), named.map(PersistentVolumeClaim::of));
     assertEquals(step, actual instanceof VolumeStep.Fail(var reason, var _) ? "Fail " + reason : actual.toString());
   }
 
@@ -127,6 +127,7 @@ final class BindingPlanTest {
   void a_csi_volume_that_a_user_created_is_left_to_its_driver_for_deletion() {
     var volume = Yaml.object("""
         spec: {persistentVolumeReclaimPolicy: Delete, claimRef: {name: c, uid: u1}, csi: {driver: example.com}}""");
-    assertEquals(new VolumeStep.Phase("Released"), VolumePlan.of(new VolumeView(volume), Optional.empty()));
+    assertEquals(new VolumeStep.Phase(PersistentVolumePhase.RELEASED),
+        VolumePlan.of(PersistentVolume.of(volume), Optional.empty()));
   }
 }

@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class CertificateControllersTest {
   private static final Instant NOW = Instant.parse("2026-01-02T12:00:00Z");
 
+  private static CertificateSigningRequest request(String yaml) {
+    return CertificateSigningRequest.of(Yaml.object(yaml));
+  }
+
   private static boolean isOver(String status) {
-    return CleaningPlan.isOver(Yaml.object("metadata: {creationTimestamp: '2026-01-02T11:30:00Z'}\nstatus: "
+    return CleaningPlan.isOver(request("metadata: {creationTimestamp: '2026-01-02T11:30:00Z'}\nstatus: "
         + status), NOW);
   }
 
@@ -29,12 +34,12 @@ class CertificateControllersTest {
   @Test
   void what_nobody_answers_goes_after_a_day() {
     assertFalse(isOver("{}"));
-    assertTrue(CleaningPlan.isOver(Yaml.object("metadata: {creationTimestamp: '2026-01-01T11:30:00Z'}"), NOW));
+    assertTrue(CleaningPlan.isOver(request("metadata: {creationTimestamp: '2026-01-01T11:30:00Z'}"), NOW));
   }
 
   @Test
   void a_request_says_what_became_of_it() {
-    var request = new Request(Yaml.object("""
+    var request = new Request(request("""
         spec: {signerName: kubernetes.io/kubelet-serving, usages: [digital signature, server auth], username: u}
         status: {conditions: [{type: Approved, status: 'True'}]}
         """));

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +18,7 @@ class CronPlanTest {
   private static final String LAST_RUN = "lastScheduleTime: '2026-01-01T11:00:00Z'";
 
   private static CronJob cronJob(String spec, String status) {
-    return new CronJob(Yaml.object("""
+    return CronJob.of(Yaml.object("""
         {metadata: {name: 'hello', namespace: 'default', uid: 'c', creationTimestamp: '2026-01-01T09:30:00Z'},
          spec: {schedule: '0 * * * *', %s}, status: {%s}}""".formatted(spec, status)));
   }
@@ -26,8 +28,8 @@ class CronPlanTest {
     return ", active: [" + String.join(", ", references) + "]";
   }
 
-  private static ChildJob job(String uid, String status) {
-    return new ChildJob(Yaml.object("{metadata: {name: 'job-%s', uid: '%s'}, status: {%s}}"
+  private static Job job(String uid, String status) {
+    return Job.of(Yaml.object("{metadata: {name: 'job-%s', uid: '%s'}, status: {%s}}"
         .formatted(uid, uid, status)));
   }
 
@@ -37,7 +39,7 @@ class CronPlanTest {
   }
 
   private static CronPlan plan(CronJob cronJob, Instant now) {
-    return CronPlan.of(cronJob, new ActiveJobs(cronJob.active(), Optional.empty(), List.of()), now);
+    return CronPlan.of(cronJob, new ActiveJobs(cronJob.status().active(), Optional.empty(), List.of()), now);
   }
 
   private static String reason(CronPlan plan) {
@@ -59,7 +61,7 @@ class CronPlanTest {
   void a_run_that_has_begun_does_not_begin_again() {
     var done = plan(cronJob("suspend: false", "lastScheduleTime: '2026-01-01T12:00:00Z'"), NOON.plusSeconds(1));
     assertEquals(Optional.empty(), done.start());
-    var name = cronJob("suspend: false", LAST_RUN).jobName(NOON);
+    var name = JobCreation.jobName(cronJob("suspend: false", LAST_RUN), NOON);
     var begun = cronJob("suspend: false", LAST_RUN + ", active: [{name: '%s', uid: 'u'}]".formatted(name));
     assertEquals(Optional.empty(), plan(begun, NOON.plusSeconds(1)).start());
     assertEquals(Optional.of(NOON), plan(begun, NOON.plusSeconds(1)).begun(), "to be written down");
@@ -72,8 +74,8 @@ class CronPlanTest {
 
   @Test
   void too_many_missed_runs_are_told_of() {
-    var minutely = new CronJob(cronJob("suspend: false", "").object().deepCopy());
-    minutely.object().withObjectProperty("spec").put("schedule", "* * * * *");
+    var minutely = CronJob.of(cronJob("suspend: false", "").tree().deepCopy());
+    minutely.tree().withObjectProperty("spec").put("schedule", "* * * * *");
     var plan = plan(minutely, NOON.plusSeconds(30));
     assertEquals("TooManyMissedTimes", reason(plan));
     assertEquals(Optional.of(NOON), plan.start());
@@ -90,7 +92,7 @@ class CronPlanTest {
   void a_suspended_or_deleted_one_does_nothing() {
     assertEquals(Optional.empty(), plan(cronJob("suspend: true", LAST_RUN), NOON.plusSeconds(1)).start());
     var deleted = cronJob("suspend: false", LAST_RUN);
-    deleted.object().withObjectProperty("metadata").put("deletionTimestamp", "2026-01-01T11:59:00Z");
+    deleted.tree().withObjectProperty("metadata").put("deletionTimestamp", "2026-01-01T11:59:00Z");
     assertEquals(Optional.empty(), plan(deleted, NOON.plusSeconds(1)).start());
   }
 
@@ -105,7 +107,7 @@ class CronPlanTest {
     assertEquals("JobAlreadyActive", reason(forbidden));
     var replacing = plan(cronJob("concurrencyPolicy: 'Replace'", status), NOON);
     assertEquals(Optional.of(NOON), replacing.start());
-    assertEquals("a", replacing.replaced().getFirst().path("uid").asText());
+    assertEquals("a", replacing.replaced().getFirst().json().path("uid").asText());
   }
 
   @Test
@@ -114,7 +116,7 @@ class CronPlanTest {
     assertEquals("UnknownTimeZone", reason(unknown));
     assertEquals(Optional.empty(), unknown.again());
     var wrong = cronJob("suspend: false", LAST_RUN);
-    wrong.object().withObjectProperty("spec").put("schedule", "0 25 * * *");
+    wrong.tree().withObjectProperty("spec").put("schedule", "0 25 * * *");
     assertEquals("UnparseableSchedule", reason(plan(wrong, NOON)));
   }
 
@@ -123,9 +125,9 @@ class CronPlanTest {
     var cronJob = cronJob("suspend: false", LAST_RUN + active("a", "b", "c", "d"));
     var jobs = List.of(job("a", ended("Complete", "10")), job("b", ended("Failed", "20")), job("c", ""), job("e", ""));
     assertEquals(List.of("d"), ActiveJobs.missing(cronJob,
-        jobs).stream().map(each -> each.path("uid").asText()).toList());
+        jobs).stream().map(each -> each.json().path("uid").asText()).toList());
     var roll = ActiveJobs.of(cronJob, jobs, Set.of("d"));
-    assertEquals(List.of("c"), roll.active().stream().map(each -> each.path("uid").asText()).toList());
+    assertEquals(List.of("c"), roll.active().stream().map(each -> each.json().path("uid").asText()).toList());
     assertEquals(Optional.of(Instant.parse("2026-01-01T11:10:30Z")), roll.lastSuccessfulTime());
     assertEquals(List.of("Saw completed job: job-a, condition: Complete", "Saw completed job: job-b, condition: Failed",
         "Active job went missing: job-d", "Saw a job that the controller did not create or forgot: job-e"),
@@ -136,9 +138,9 @@ class CronPlanTest {
   void a_run_that_was_not_written_down_counts() {
     var cronJob = cronJob("concurrencyPolicy: 'Forbid'", LAST_RUN);
     var forgotten = JobCreation.job(cronJob, NOON.minusSeconds(3600));
-    forgotten.withObjectProperty("metadata").put("uid", "f");
-    var roll = ActiveJobs.of(cronJob, List.of(new ChildJob(forgotten)), Set.of());
-    assertEquals(List.of("f"), roll.active().stream().map(each -> each.path("uid").asText()).toList());
+    forgotten.tree().withObjectProperty("metadata").put("uid", "f");
+    var roll = ActiveJobs.of(cronJob, List.of(forgotten), Set.of());
+    assertEquals(List.of("f"), roll.active().stream().map(each -> each.json().path("uid").asText()).toList());
     assertEquals("JobAlreadyActive", reason(CronPlan.of(cronJob, roll, NOON)));
   }
 
@@ -147,13 +149,14 @@ class CronPlanTest {
     var cronJob = cronJob("successfulJobsHistoryLimit: 1, failedJobsHistoryLimit: 0", "");
     var jobs = List.of(job("a", ended("Complete", "30")), job("b", ended("Complete", "10")),
         job("c", ended("Failed", "50")), job("d", ""));
-    assertEquals(List.of("b", "c"), History.surplus(cronJob, jobs).stream().map(ChildJob::uid).toList());
+    assertEquals(List.of("b", "c"), History.surplus(cronJob, jobs).stream().map(Job::uid).toList());
     assertTrue(History.surplus(cronJob("suspend: false", ""), jobs).isEmpty());
   }
 
   @Test
   void a_job_says_for_which_time_it_is() {
-    var job = JobCreation.job(cronJob("timeZone: 'Asia/Tokyo', jobTemplate: {spec: {parallelism: 2}}", ""), NOON);
+    var job = JobCreation.job(cronJob("timeZone: 'Asia/Tokyo', jobTemplate: {spec: {parallelism: 2}}", ""), NOON)
+        .json();
     assertEquals("hello-29454480", job.path("metadata").path("name").asText());
     assertEquals("2026-01-01T21:00:00+09:00",
         job.path("metadata").path("annotations").path("batch.kubernetes.io/cronjob-scheduled-timestamp").asText());

@@ -3,9 +3,11 @@ package dev.keelson.orchestrator.controller.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,14 +22,15 @@ class DaemonPlanTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
   private static DaemonSet set(String spec, String podSpec) {
-    return new DaemonSet(Yaml.object("""
+    return DaemonSet.of(Yaml.object("""
         {metadata: {name: 'log', namespace: 'default', uid: 'd', generation: 2}, apiVersion: 'apps/v1',
          kind: 'DaemonSet', spec: {%s, template: {metadata: {labels: {app: 'log'}}, spec: {%s}}}}"""
         .formatted(spec, podSpec)));
   }
 
-  private static ObjectNode node(String name, String rest) {
-    return Yaml.object("{metadata: {name: '%s', labels: {zone: 'a', size: '4'}}, spec: {%s}}".formatted(name, rest));
+  private static Node node(String name, String rest) {
+    return Node.of(
+        Yaml.object("{metadata: {name: '%s', labels: {zone: 'a', size: '4'}}, spec: {%s}}".formatted(name, rest)));
   }
 
   /** {@code NAME@NODE WORDS}: phase, and any of: ready, deleting, old, meant (for the node, but not there yet). */
@@ -45,14 +48,14 @@ class DaemonPlanTest {
       pod.withObjectProperty("status").putArray("conditions").addObject().put("type", "Ready").put("status", "True");
     }
     if (parts.contains("meant")) {
-      pod.set("spec", DaemonPodForm.pod(set("minReadySeconds: 0", "nodeName: ''"), parts.get(1), "h2").path("spec"));
+      Pod.of(pod).setSpec(DaemonPodForm.pod(set("minReadySeconds: 0", "nodeName: ''"), parts.get(1), "h2").spec());
     } else {
       pod.withObjectProperty("spec").put("nodeName", parts.get(1));
     }
-    return new DaemonPod(pod);
+    return new DaemonPod(Pod.of(pod));
   }
 
-  private static Fleet fleet(DaemonSet set, List<ObjectNode> nodes, String... pods) {
+  private static Fleet fleet(DaemonSet set, List<Node> nodes, String... pods) {
     return Fleet.of(set, nodes, Stream.of(pods).map(DaemonPlanTest::pod).toList(), "h2", NOW);
   }
 
@@ -192,6 +195,6 @@ class DaemonPlanTest {
     var pod = new DaemonPod(DaemonPodForm.pod(set("minReadySeconds: 0", "nodeName: ''"), "n1", "h2"));
     assertEquals("n1", pod.node());
     assertTrue(pod.isOf("h2"));
-    assertEquals(6, pod.object().path("spec").path("tolerations").size());
+    assertEquals(6, pod.object().json().path("spec").path("tolerations").size());
   }
 }

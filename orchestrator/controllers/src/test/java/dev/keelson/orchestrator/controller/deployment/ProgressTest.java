@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.controller.deployment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Test;
 final class ProgressTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
-  private static final ObjectNode DEPLOYMENT = Yaml.object("""
+  private static final Deployment DEPLOYMENT = Deployment.of(Yaml.object("""
       metadata: {name: web}
       spec: {replicas: 3, progressDeadlineSeconds: 600}
       status:
         updatedReplicas: 1
         conditions:
           - {type: Progressing, status: 'True', reason: ReplicaSetUpdated, lastUpdateTime: '2026-01-01T11:00:00Z'}
-      """);
+      """));
 
   private static String reason(Duration watched) {
-    var status = (ObjectNode) DEPLOYMENT.path("status").deepCopy();
-    Progress.updateCondition(Rollout.of(DEPLOYMENT, List.of()), status.deepCopy(), status, NOW.minus(watched), NOW);
+    var status = DEPLOYMENT.status().copy();
+    Progress.updateCondition(Rollout.of(DEPLOYMENT, List.of()), status.copy(), status, NOW.minus(watched), NOW);
     return DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
   }
 
@@ -37,7 +37,7 @@ final class ProgressTest {
   @Test
   void an_outage_of_the_controllers_does_not_count() {
     assertEquals("ReplicaSetUpdated", reason(Duration.ofSeconds(1)));
-    var status = DEPLOYMENT.path("status");
+    var status = DEPLOYMENT.status();
     assertEquals(Optional.of(Duration.ofMinutes(10)),
         Progress.untilDeadline(DEPLOYMENT, status, NOW.minusSeconds(1), NOW));
   }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -60,9 +60,9 @@ final class RolloutPlanTest {
   @Test
   void an_old_pod_that_is_still_to_be_deleted_takes_its_place() {
     var old = set("a", 6, 6, 0);
-    old.withObjectProperty("status").put("replicas", 8);
+    old.tree().withObjectProperty("status").put("replicas", 8);
     assertEquals(2, RollingUpdate.newestSize(Rollout.of(deployment(8, "2", "2"), List.of(old)), 0));
-    old.withObjectProperty("status").put("replicas", 6);
+    old.tree().withObjectProperty("status").put("replicas", 6);
     assertEquals(4, RollingUpdate.newestSize(Rollout.of(deployment(8, "2", "2"), List.of(old)), 0));
   }
 
@@ -84,27 +84,27 @@ final class RolloutPlanTest {
   @Test
   void the_first_replica_set_is_named_after_its_template() {
     var set = created(deployment(3, "1", "0"), List.of());
-    var hash = set.path("metadata").path("labels").path("pod-template-hash").asText();
+    var hash = set.json().path("metadata").path("labels").path("pod-template-hash").asText();
     assertTrue(hash.matches("[bcdfghjklmnpqrstvwxz2456789]{1,10}"), hash);
-    assertEquals("web-" + hash, Metadata.name(set));
-    assertEquals(hash, set.at("/spec/selector/matchLabels/pod-template-hash").asText());
-    assertEquals(hash, set.at("/spec/template/metadata/labels/pod-template-hash").asText());
+    assertEquals("web-" + hash, set.name());
+    assertEquals(hash, set.tree().at("/spec/selector/matchLabels/pod-template-hash").asText());
+    assertEquals(hash, set.tree().at("/spec/template/metadata/labels/pod-template-hash").asText());
     assertEquals(3, Sets.replicas(set));
     assertEquals(Yaml.node("""
         note: mine
         deployment.kubernetes.io/revision: "1"
         deployment.kubernetes.io/desired-replicas: "3"
         deployment.kubernetes.io/max-replicas: "4"
-        """), set.path("metadata").path("annotations"));
+        """), set.json().path("metadata").path("annotations"));
   }
 
   @Test
   void another_name_is_taken_after_a_collision() {
     var deployment = deployment(3, "1", "0");
-    var first = Metadata.name(created(deployment, List.of()));
-    assertEquals(first, Metadata.name(created(deployment, List.of())));
-    deployment.withObjectProperty("status").put("collisionCount", 1);
-    assertNotEquals(first, Metadata.name(created(deployment, List.of())));
+    var first = created(deployment, List.of()).name();
+    assertEquals(first, created(deployment, List.of()).name());
+    deployment.tree().withObjectProperty("status").put("collisionCount", 1);
+    assertNotEquals(first, created(deployment, List.of()).name());
   }
 
   @Test
@@ -113,14 +113,14 @@ final class RolloutPlanTest {
     var last = set("a", 3, 3, 1);
     Annotations.put(last, Annotations.REVISION, "2");
     var step = (Step.Write) RolloutPlan.of(Rollout.of(deployment(3, "1", "0"), List.of(again, last))).getFirst();
-    assertEquals("3", Annotations.text(step.after(), Annotations.REVISION));
-    assertEquals("1", Annotations.text(step.after(), "deployment.kubernetes.io/revision-history"));
+    assertEquals("3", step.after().annotation(Annotations.REVISION));
+    assertEquals("1", step.after().annotation("deployment.kubernetes.io/revision-history"));
   }
 
   @Test
   void a_recreated_deployment_first_loses_its_old_pods() {
     var deployment = deployment(3, "1", "0");
-    deployment.withObjectProperty("spec").putObject("strategy").put("type", "Recreate");
+    deployment.tree().withObjectProperty("spec").putObject("strategy").put("type", "Recreate");
     assertEquals("a:3>0", sizes(RolloutPlan.of(Rollout.of(deployment, List.of(set("a", 3, 3, 0))))));
     var gone = Rollout.of(deployment, List.of(set("a", 0, 0, 0)));
     assertEquals(List.of(), RolloutPlan.of(gone.withOldPodsRunning(true)));
@@ -130,7 +130,7 @@ final class RolloutPlanTest {
   @Test
   void a_paused_deployment_is_scaled_but_not_moved_on() {
     var deployment = deployment(5, "1", "0");
-    deployment.withObjectProperty("spec").put("paused", true);
+    deployment.tree().withObjectProperty("spec").put("paused", true);
     assertEquals("a:3>5", sizes(RolloutPlan.of(Rollout.of(deployment, List.of(set("a", 3, 3, 0))))));
     assertEquals("", sizes(RolloutPlan.of(Rollout.of(deployment, List.of(set("a", 5, 5, 0))))));
   }
@@ -138,9 +138,9 @@ final class RolloutPlanTest {
   @Test
   void only_so_many_old_revisions_are_kept() {
     var deployment = deployment(1, "1", "0");
-    deployment.withObjectProperty("spec").put("revisionHistoryLimit", 1);
-    deployment.set("status", Yaml.node("{replicas: 1, updatedReplicas: 1, availableReplicas: 1}"));
-    var sets = new ArrayList<ObjectNode>();
+    deployment.tree().withObjectProperty("spec").put("revisionHistoryLimit", 1);
+    deployment.tree().set("status", Yaml.node("{replicas: 1, updatedReplicas: 1, availableReplicas: 1}"));
+    var sets = new ArrayList<ReplicaSet>();
     for (var revision = 3; revision > 0; revision--) {
       var old = set("old" + revision, 0, 0, 3 - revision);
       Annotations.put(old, Annotations.REVISION, Integer.toString(revision));
@@ -151,15 +151,15 @@ final class RolloutPlanTest {
     Annotations.scaledFor(newest, Bounds.of(deployment));
     sets.add(newest);
     assertEquals(List.of("old1", "old2"), RolloutPlan.of(Rollout.of(deployment, sets)).stream()
-        .map(step -> Metadata.name(((Step.Delete) step).set())).toList());
+        .map(step -> ((Step.Delete) step).set().name()).toList());
   }
 
-  private static ObjectNode created(ObjectNode deployment, List<ObjectNode> sets) {
+  private static ReplicaSet created(Deployment deployment, List<ReplicaSet> sets) {
     return ((Step.Create) RolloutPlan.of(Rollout.of(deployment, sets)).getFirst()).set();
   }
 
-  private static String sizes(ObjectNode deployment, String sets, int scaledFor) {
-    var parsed = new ArrayList<ObjectNode>();
+  private static String sizes(Deployment deployment, String sets, int scaledFor) {
+    var parsed = new ArrayList<ReplicaSet>();
     for (var text : sets.split(" ", -1)) {
       var parts = text.split("[:/]", -1);
       var set = set(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]), parsed.size());
@@ -174,12 +174,12 @@ final class RolloutPlanTest {
     return steps.stream()
         .map(step -> (Step.Write) step)
         .map(step -> "%s:%d>%d".formatted(
-            Metadata.name(step.before()), Sets.replicas(step.before()), Sets.replicas(step.after())))
+            step.before().name(), Sets.replicas(step.before()), Sets.replicas(step.after())))
         .collect(Collectors.joining(" "));
   }
 
-  private static ObjectNode deployment(int replicas, String surge, String unavailable) {
-    return Yaml.object("""
+  private static Deployment deployment(int replicas, String surge, String unavailable) {
+    return Deployment.of(Yaml.object("""
         apiVersion: apps/v1
         kind: Deployment
         metadata:
@@ -192,11 +192,11 @@ final class RolloutPlanTest {
           selector: {matchLabels: {app: web}}
           strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: %s, maxUnavailable: %s}}
           template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: b}]}}
-        """.formatted(replicas, surge, unavailable));
+        """.formatted(replicas, surge, unavailable)));
   }
 
-  private static ObjectNode set(String image, int replicas, int available, int age) {
-    return Yaml.object("""
+  private static ReplicaSet set(String image, int replicas, int available, int age) {
+    return ReplicaSet.of(Yaml.object("""
         metadata:
           name: %1$s
           uid: %1$s
@@ -208,6 +208,6 @@ final class RolloutPlanTest {
             metadata: {labels: {app: web, pod-template-hash: h}}
             spec: {containers: [{name: c, image: %1$s}]}
         status: {replicas: %2$d, availableReplicas: %3$d}
-        """.formatted(image, replicas, available, age));
+        """.formatted(image, replicas, available, age)));
   }
 }

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.pod.DisruptionBudgets;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ final class BudgetPlanTest {
   })
   void a_budget_allows_what_is_healthy_beyond_what_has_to_be(String budget, int wanted, int ready, String expected) {
     var pods = IntStream.range(0, ready).mapToObj(i -> pod("p" + i, "True")).toList();
-    var status = new BudgetPlan(budget(budget, "{}"), pods, NOW).status(wanted);
+    var status = new BudgetPlan(budget(budget, "{}"), pods, NOW).status(wanted).json();
     assertEquals(expected, "%d %d %d %d".formatted(status.path("expectedPods").asInt(),
         status.path("desiredHealthy").asInt(), status.path("currentHealthy").asInt(),
         status.path("disruptionsAllowed").asInt()));
@@ -43,7 +44,7 @@ final class BudgetPlanTest {
 
   @Test
   void whether_something_is_allowed_is_a_condition_too() {
-    var status = new BudgetPlan(budget("minAvailable: 1", "{}"), List.of(pod("a", "True")), NOW).status(0);
+    var status = new BudgetPlan(budget("minAvailable: 1", "{}"), List.of(pod("a", "True")), NOW).status(0).json();
     assertEquals("[{\"type\":\"DisruptionAllowed\",\"lastTransitionTime\":\"2026-11-21T12:00:00Z\","
         + "\"status\":\"False\",\"reason\":\"InsufficientPods\",\"message\":\"\",\"observedGeneration\":3}]",
         status.path("conditions").toString());
@@ -53,8 +54,8 @@ final class BudgetPlanTest {
   void a_pod_that_was_evicted_is_not_healthy_before_its_deletion_is_seen() {
     var budget = budget("minAvailable: 1", "{disruptedPods: {a: '2026-11-21T11:59:00Z'}}");
     var plan = new BudgetPlan(budget, List.of(pod("a", "True"), pod("b", "True")), NOW);
-    assertEquals(1, plan.status(0).path("currentHealthy").asInt());
-    assertTrue(plan.status(0).path("disruptedPods").has("a"));
+    assertEquals(1, plan.status(0).json().path("currentHealthy").asInt());
+    assertTrue(plan.status(0).json().path("disruptedPods").has("a"));
     assertEquals(Optional.of(Duration.ofSeconds(61)), plan.untilNextEnd());
     assertTrue(plan.notDeleted().isEmpty());
   }
@@ -64,8 +65,8 @@ final class BudgetPlanTest {
     var budget = budget(
         "minAvailable: 1", "{disruptedPods: {a: '2026-11-21T11:57:00Z', gone: '2026-11-21T11:59:00Z'}}");
     var plan = new BudgetPlan(budget, List.of(pod("a", "True"), pod("b", "True")), NOW);
-    assertEquals(2, plan.status(0).path("currentHealthy").asInt());
-    assertFalse(plan.status(0).has("disruptedPods"));
+    assertEquals(2, plan.status(0).json().path("currentHealthy").asInt());
+    assertFalse(plan.status(0).json().has("disruptedPods"));
     assertEquals(1, plan.notDeleted().size());
     assertEquals(Optional.empty(), plan.untilNextEnd());
   }
@@ -73,20 +74,22 @@ final class BudgetPlanTest {
   @Test
   void a_budget_without_a_selector_protects_nothing_and_an_empty_one_all() {
     var pod = pod("a", "True");
-    assertTrue(DisruptionBudgets.protects(Yaml.node("spec: {selector: {}}"), pod));
-    assertFalse(DisruptionBudgets.protects(Yaml.node("spec: {minAvailable: 1}"), pod));
-    assertFalse(DisruptionBudgets.protects(Yaml.node("spec: {selector: {matchLabels: {app: other}}}"), pod));
+    assertTrue(DisruptionBudgets.protects(PodDisruptionBudget.of(Yaml.node("spec: {selector: {}}")), pod));
+    assertFalse(DisruptionBudgets.protects(PodDisruptionBudget.of(Yaml.node("spec: {minAvailable: 1}")), pod));
+    assertFalse(DisruptionBudgets.protects(
+        PodDisruptionBudget.of(Yaml.node("spec: {selector: {matchLabels: {app: other}}}")), pod));
   }
 
-  private static ObjectNode budget(String spec, String status) {
-    return Yaml.object("{metadata: {name: b, namespace: shop, generation: 3}, spec: {%s}, status: %s}"
-        .formatted(spec, status));
+  private static PodDisruptionBudget budget(String spec, String status) {
+    return PodDisruptionBudget.of(Yaml.object(
+        "{metadata: {name: b, namespace: shop, generation: 3}, spec: {%s}, status: %s}"
+        .formatted(spec, status)));
   }
 
-  private static ObjectNode pod(String name, String ready) {
-    return Yaml.object("""
+  private static Pod pod(String name, String ready) {
+    return Pod.of(Yaml.object("""
         metadata: {name: %s, namespace: shop, labels: {app: web}}
         status: {phase: Running, conditions: [{type: Ready, status: "%s"}]}
-        """.formatted(name, ready));
+        """.formatted(name, ready)));
   }
 }

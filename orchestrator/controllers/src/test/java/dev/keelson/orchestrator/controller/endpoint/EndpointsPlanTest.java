@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,19 +19,20 @@ class EndpointsPlanTest {
         ports: [{name: http, port: 80, targetPort: 8080, protocol: TCP}]}
       """);
 
-  static ObjectNode pod(String name, String ip, boolean ready, String more) {
-    return Yaml.object("""
+  static Pod pod(String name, String ip, boolean ready, String more) {
+    return Pod.of(Yaml.object("""
         metadata: {name: %s, namespace: n, uid: u-%s, labels: {app: web}%s}
         spec: {nodeName: n1, hostname: h-%s, subdomain: web,
           containers: [{name: c, ports: [{name: web, containerPort: 9%s, protocol: TCP}]}]}
         status: {phase: Running, podIP: %s, podIPs: [{ip: %s}],
           conditions: [{type: Ready, status: '%s'}]}
-        """.formatted(name, name, more, name, name.length(), ip, ip, ready ? "True" : "False"));
+        """.formatted(name, name, more, name, name.length(), ip, ip, ready ? "True" : "False")));
   }
 
-  private static String subsets(ObjectNode service, ObjectNode... pods) {
+  private static String subsets(ObjectNode service, Pod... pods) {
     var text = new StringBuilder();
-    for (var subset : EndpointsPlan.subsets(service, List.of(pods)).tree()) {
+    for (var item : EndpointsPlan.subsets(Service.of(service), List.of(pods)).items()) {
+      var subset = item.json();
       subset.path("addresses").forEach(address -> text.append(address.path("ip").asText()).append(' '));
       subset.path("notReadyAddresses").forEach(address -> text.append('!').append(address.path("ip").asText())
           .append(' '));
@@ -50,16 +53,16 @@ class EndpointsPlanTest {
   void an_address_tells_whose_it_is() {
     assertEquals("{\"hostname\":\"h-a\",\"ip\":\"1.1.1.1\",\"nodeName\":\"n1\",\"targetRef\":{\"kind\":\"Pod\","
         + "\"namespace\":\"n\",\"name\":\"a\",\"uid\":\"u-a\"}}",
-        EndpointsPlan.subsets(SERVICE, List.of(pod("a", "1.1.1.1", true, ""))).tree()
-            .path(0).path("addresses").path(0).toString());
+        EndpointsPlan.subsets(Service.of(SERVICE), List.of(pod("a", "1.1.1.1", true, ""))).items()
+            .getFirst().json().path("addresses").path(0).toString());
   }
 
   @Test
   void pods_that_go_or_have_ended_or_have_no_address_are_left_out() {
     var ended = pod("b", "1.1.1.2", false, "");
-    ended.withObjectProperty("status").put("phase", "Succeeded");
+    ended.tree().withObjectProperty("status").put("phase", "Succeeded");
     var waiting = pod("c", "1.1.1.3", false, "");
-    waiting.withObjectProperty("status").remove(List.of("podIP", "podIPs"));
+    waiting.tree().withObjectProperty("status").remove(List.of("podIP", "podIPs"));
     assertEquals("", subsets(SERVICE, pod("a", "1.1.1.1", true, ", deletionTimestamp: '2026-01-01T00:00:00Z'"), ended,
         waiting));
   }
@@ -71,7 +74,7 @@ class EndpointsPlanTest {
     assertEquals("1.1.1.1 :http=91;1.1.1.2 :http=92;",
         subsets(service, pod("a", "1.1.1.1", true, ""), pod("bb", "1.1.1.2", true, "")));
     var nameless = pod("c", "1.1.1.3", true, "");
-    nameless.withObjectProperty("spec").remove("containers");
+    nameless.tree().withObjectProperty("spec").remove("containers");
     assertEquals("", subsets(service, nameless), "a port that nobody has leads nowhere");
   }
 
@@ -100,14 +103,14 @@ class EndpointsPlanTest {
 
   @Test
   void more_than_a_thousand_addresses_are_cut_and_the_ready_ones_come_first() {
-    var pods = new ArrayList<ObjectNode>();
+    var pods = new ArrayList<Pod>();
     for (int i = 0; i < 1_200; i++) {
       pods.add(pod("p" + i, "1.1." + i / 250 + "." + i % 250, i % 5 != 0, ""));
     }
-    var subsets = EndpointsPlan.subsets(SERVICE, pods);
+    var subsets = EndpointsPlan.subsets(Service.of(SERVICE), pods);
     assertTrue(subsets.truncated());
-    assertEquals(960, subsets.tree().path(0).path("addresses").size());
-    assertEquals(40, subsets.tree().path(0).path("notReadyAddresses").size());
-    assertFalse(EndpointsPlan.subsets(SERVICE, pods.subList(0, 1_000)).truncated());
+    assertEquals(960, subsets.items().getFirst().json().path("addresses").size());
+    assertEquals(40, subsets.items().getFirst().json().path("notReadyAddresses").size());
+    assertFalse(EndpointsPlan.subsets(Service.of(SERVICE), pods.subList(0, 1_000)).truncated());
   }
 }

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -39,7 +42,8 @@ class ServiceHintsTest {
   /** The zones whose clients the endpoints serve, and the nodes; a dash for an endpoint without hints. */
   private String hints(String service, List<ObjectNode> nodes, String zones) {
     var endpoints = endpoints(zones);
-    new ServiceHints(() -> nodes, events).put(Yaml.object(service), Family.IPV4, endpoints, List.of());
+    new ServiceHints(() -> Node.TYPE.views(nodes), events)
+        .put(Service.of(Yaml.object(service)), Family.IPV4, endpoints.stream().map(Endpoint::of).toList(), List.of());
     return endpoints.stream().map(endpoint -> endpoint.path("hints").valueStream().map(whom -> whom.path(0)
         .path("name").asText()).collect(Collectors.joining("+"))).map(hint -> hint.isEmpty() ? "-" : hint)
         .collect(Collectors.joining(" "));

@@ -8,6 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +29,7 @@ class SlicePlanTest {
   private static final ObjectNode SERVICE = Yaml.object(
       "{apiVersion: v1, kind: Service, metadata: {name: web, namespace: n, uid: s, labels: {app: web}}}");
 
-  private final SliceForm form = SliceForm.of(SERVICE, "me", false);
+  private final SliceForm form = SliceForm.of(Service.of(SERVICE), "me", false);
   private final Map<String, ObjectNode> stored = new TreeMap<>();
   private int named;
 
@@ -34,16 +37,16 @@ class SlicePlanTest {
     return new TreeSet<>(List.of(new PortNumber("", number, "TCP", "")));
   }
 
-  private static ObjectNode endpoint(int number, boolean ready) {
+  private static Endpoint endpoint(int number, boolean ready) {
     var endpoint = JsonNodeFactory.instance.objectNode();
     endpoint.putArray("addresses").add("10.0.0." + number);
     endpoint.putObject("conditions").put("ready", ready);
     endpoint.putObject("targetRef").put("namespace", "n").put("name", "p" + number);
-    return endpoint;
+    return Endpoint.of(endpoint);
   }
 
-  private static List<ObjectNode> endpoints(int from, int to) {
-    var all = new ArrayList<ObjectNode>();
+  private static List<Endpoint> endpoints(int from, int to) {
+    var all = new ArrayList<Endpoint>();
     for (int i = from; i < to; i++) {
       all.add(endpoint(i, true));
     }
@@ -54,15 +57,19 @@ class SlicePlanTest {
     return Optional.ofNullable(stored.get(name)).orElseThrow();
   }
 
-  private Writes write(Map<NavigableSet<PortNumber>, List<ObjectNode>> desired) {
-    var writes = SlicePlan.of(form, Family.IPV4, PER_SLICE, desired, List.copyOf(stored.values()));
+  private List<EndpointSlice> existing() {
+    return stored.values().stream().map(EndpointSlice::of).toList();
+  }
+
+  private Writes write(Map<NavigableSet<PortNumber>, List<Endpoint>> desired) {
+    var writes = SlicePlan.of(form, Family.IPV4, PER_SLICE, desired, existing());
     for (var slice : writes.creates()) {
       var name = "web-" + ++named;
-      Metadata.of(slice).put("name", name);
-      stored.put(name, slice);
+      Metadata.of(slice.tree()).put("name", name);
+      stored.put(name, slice.tree());
     }
-    writes.updates().forEach(slice -> stored.put(Metadata.name(slice), slice));
-    writes.deletes().forEach(slice -> stored.remove(Metadata.name(slice)));
+    writes.updates().forEach(slice -> stored.put(slice.name(), slice.tree()));
+    writes.deletes().forEach(slice -> stored.remove(slice.name()));
     return writes;
   }
 
@@ -125,11 +132,11 @@ class SlicePlanTest {
     write(Map.of(port(80), endpoints(0, 2)));
     var service = SERVICE.deepCopy();
     Metadata.of(service).withObjectProperty("labels").put("tier", "front");
-    var writes = SlicePlan.of(SliceForm.of(service, "me", true), Family.IPV4, PER_SLICE,
-        Map.of(port(80), endpoints(0, 2)), stored.values());
+    var writes = SlicePlan.of(SliceForm.of(Service.of(service), "me", true), Family.IPV4, PER_SLICE,
+        Map.of(port(80), endpoints(0, 2)), existing());
     assertEquals("{\"endpointslice.kubernetes.io/managed-by\":\"me\",\"kubernetes.io/service-name\":\"web\","
         + "\"app\":\"web\",\"tier\":\"front\",\"service.kubernetes.io/headless\":\"\"}",
-        writes.updates().getFirst().path("metadata").path("labels").toString());
+        writes.updates().getFirst().json().path("metadata").path("labels").toString());
   }
 
   @Seeds(200)
@@ -143,8 +150,8 @@ class SlicePlanTest {
     }
   }
 
-  private static Map<NavigableSet<PortNumber>, List<ObjectNode>> randomDesired(Random random) {
-    var desired = new HashMap<NavigableSet<PortNumber>, List<ObjectNode>>();
+  private static Map<NavigableSet<PortNumber>, List<Endpoint>> randomDesired(Random random) {
+    var desired = new HashMap<NavigableSet<PortNumber>, List<Endpoint>>();
     for (int number = 0; number < 30; number++) {
       if (random.nextInt(3) > 0) {
         desired.computeIfAbsent(port(80 + number % 2), _ -> new ArrayList<>())
@@ -154,7 +161,7 @@ class SlicePlanTest {
     return random.nextInt(10) == 0 ? Map.of() : desired;
   }
 
-  private void check(Map<NavigableSet<PortNumber>, List<ObjectNode>> desired, String where) {
+  private void check(Map<NavigableSet<PortNumber>, List<Endpoint>> desired, String where) {
     var wanted = new HashSet<String>();
     desired.forEach((ports, endpoints) -> endpoints.forEach(each -> wanted.add(ports.first().number() + "" + each)));
     var found = new HashSet<String>();

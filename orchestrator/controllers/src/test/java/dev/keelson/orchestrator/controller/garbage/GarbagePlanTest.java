@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.controller.garbage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.garbage.Step.Policy;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GarbagePlanTest {
-  private static final ObjectNode DEPENDENT = Yaml.object("metadata: {name: d, uid: d}");
-  private static final ObjectNode WAITING_DEPENDENT = Yaml.object(
+  private static final ApiObject DEPENDENT = object("metadata: {name: d, uid: d}");
+  private static final ApiObject WAITING_DEPENDENT = object(
       "metadata: {name: d, uid: d, deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [foregroundDeletion]}");
 
   /** S, W, A, I for each owner; then how many it owns itself. */
@@ -41,7 +41,7 @@ class GarbagePlanTest {
 
   @Test
   void what_has_no_owner_is_nobodys_business() {
-    assertEquals(new Step.Nothing(), GarbagePlan.step(Yaml.object("metadata: {name: x}"), Map.of(), List.of()));
+    assertEquals(new Step.Nothing(), GarbagePlan.step(object("metadata: {name: x}"), Map.of(), List.of()));
   }
 
   @ParameterizedTest
@@ -59,9 +59,9 @@ class GarbagePlanTest {
 
   @Test
   void only_dependents_that_say_so_block_their_owner() {
-    var owner = Yaml.object("metadata: {name: o, uid: o}");
-    var blocks = Yaml.object("metadata: {name: a, ownerReferences: [{uid: o, blockOwnerDeletion: true}]}");
-    var blocksAnother = Yaml.object(
+    var owner = object("metadata: {name: o, uid: o}");
+    var blocks = object("metadata: {name: a, ownerReferences: [{uid: o, blockOwnerDeletion: true}]}");
+    var blocksAnother = object(
         "metadata: {name: b, ownerReferences: [{uid: o}, {uid: p, blockOwnerDeletion: true}]}");
     assertEquals(List.of(blocks), GarbagePlan.blocking(owner, List.of(blocks, blocksAnother)));
   }
@@ -73,9 +73,13 @@ class GarbagePlanTest {
     assertEquals(item, Item.parse(item.key()));
   }
 
-  private static ObjectNode owned(int owners, String more) {
-    var object = Yaml.object("metadata: {name: x, uid: x" + more + "}");
-    var references = object.withObjectProperty("metadata").putArray("ownerReferences");
+  private static ApiObject object(String yaml) {
+    return ApiObject.of(Yaml.object(yaml));
+  }
+
+  private static ApiObject owned(int owners, String more) {
+    var object = object("metadata: {name: x, uid: x" + more + "}");
+    var references = object.tree().withObjectProperty("metadata").putArray("ownerReferences");
     for (int i = 0; i < owners; i++) {
       references.addObject().put("apiVersion", "v1").put("kind", "ConfigMap").put("name", "o" + i).put("uid", "o" + i);
     }

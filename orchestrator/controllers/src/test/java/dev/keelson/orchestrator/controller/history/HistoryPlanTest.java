@@ -6,32 +6,34 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HistoryPlanTest {
-  private static ObjectNode set(String image) {
-    return Yaml.object("""
+  private static RevisionOwner set(String image) {
+    return RevisionOwner.of(StatefulSet.of(Yaml.object("""
         {metadata: {name: 'web', namespace: 'default', uid: 's'}, apiVersion: 'apps/v1', kind: 'StatefulSet',
          spec: {template: {metadata: {labels: {app: 'web'}}, spec: {containers: [{name: 'c', image: '%s'}]}}}}"""
-        .formatted(image));
+        .formatted(image))));
   }
 
-  private static Revision created(ObjectNode set, List<Revision> known, int collisions) {
+  private static ControllerRevision created(RevisionOwner set, List<ControllerRevision> known, int collisions) {
     var plan = HistoryPlan.of(set, known, collisions, Naming.STATEFUL_SET);
-    return new Revision(assertInstanceOf(HistoryPlan.Create.class, plan).revision());
+    return assertInstanceOf(HistoryPlan.Create.class, plan).revision();
   }
 
   @Test
   void a_new_template_is_a_new_revision() {
     var first = created(set("a"), List.of(), 0);
     var second = created(set("b"), List.of(first), 0);
-    assertEquals(1, first.number());
-    assertEquals(2, second.number());
+    assertEquals(1, first.revision());
+    assertEquals(2, second.revision());
     assertEquals("web-" + first.label("controller.kubernetes.io/hash"), first.name());
     assertNotEquals(first.name(), second.name());
-    assertEquals(set("a").path("spec").path("template"), first.template());
+    assertEquals(set("a").template(), RevisionData.template(first));
     assertEquals("replace", first.data().path("spec").path("template").path("$patch").asText());
     assertEquals("web", first.label("app"));
   }
@@ -54,10 +56,10 @@ class HistoryPlanTest {
   @Test
   void a_template_is_the_same_however_it_was_written() {
     var first = created(set("a"), List.of(), 0);
-    var old = first.object().deepCopy();
-    ((ObjectNode) old.at("/data/spec/template/metadata")).remove("creationTimestamp");
-    assertEquals(new HistoryPlan.Keep(new Revision(old)),
-        HistoryPlan.of(set("a"), List.of(new Revision(old)), 0, Naming.STATEFUL_SET));
+    var old = first.copy();
+    ((ObjectNode) old.json().at("/data/spec/template/metadata")).remove("creationTimestamp");
+    assertEquals(new HistoryPlan.Keep(old),
+        HistoryPlan.of(set("a"), List.of(old), 0, Naming.STATEFUL_SET));
   }
 
   @Test

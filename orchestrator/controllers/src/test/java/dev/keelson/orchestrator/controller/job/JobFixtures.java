@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.controller.job;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +17,7 @@ final class JobFixtures {
 
   /** The members of spec and of status, without braces. */
   static Job job(String spec, String status) {
-    return new Job(Yaml.object("""
+    return Job.of(Yaml.object("""
         {apiVersion: 'batch/v1', kind: 'Job', metadata: {name: 'pi', namespace: 'default', uid: 'j'},
          spec: {template: {spec: {restartPolicy: 'Never', containers: [{name: 'c'}]}}, %s},
          status: {startTime: '2026-01-01T11:59:00Z'%s}}""".formatted(spec, status.isEmpty() ? "" : ", " + status)));
@@ -46,7 +48,7 @@ final class JobFixtures {
         count -> metadata.withObjectProperty("annotations").put(JobPod.INDEX_FAILURES, count));
     value(parts, "exit=").forEach(code -> terminated(status, "exitCode").put("exitCode", Integer.parseInt(code)));
     value(parts, "at=").forEach(time -> terminated(status, "finishedAt").put("finishedAt", time));
-    return new JobPod(pod);
+    return new JobPod(Pod.of(pod));
   }
 
   private static ObjectNode terminated(ObjectNode status, String field) {

@@ -2,13 +2,14 @@ package dev.keelson.orchestrator.controller.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import org.junit.jupiter.api.Test;
 
 class JobMemoryTest {
-  private static ObjectNode job(int version) {
-    return Yaml.object("{metadata: {name: 'pi', namespace: 'default', uid: 'j', resourceVersion: '" + version + "'}}");
+  private static Job job(int version) {
+    return Job.of(
+        Yaml.object("{metadata: {name: 'pi', namespace: 'default', uid: 'j', resourceVersion: '" + version + "'}}"));
   }
 
   @Test

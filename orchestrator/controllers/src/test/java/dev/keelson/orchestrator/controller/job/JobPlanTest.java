@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -81,15 +81,15 @@ class JobPlanTest {
   void restarts_in_place_count_as_failures() {
     var job = job("parallelism: 1, backoffLimit: 3, template: {spec: {restartPolicy: 'OnFailure'}}", "");
     var pod = pod("a", "Running");
-    pod.object().withObjectProperty("status").putArray("containerStatuses").addObject().put("restartCount", 2);
+    pod.object().tree().withObjectProperty("status").putArray("containerStatuses").addObject().put("restartCount", 2);
     assertEquals("", plan(job, pod));
     assertEquals("BackoffLimitExceeded -a -b", plan(job, pod, new JobPod(renamed(pod, "b"))));
   }
 
-  private static ObjectNode renamed(JobPod pod, String name) {
-    var copy = pod.object().deepCopy();
+  private static Pod renamed(JobPod pod, String name) {
+    var copy = pod.object().tree().deepCopy();
     copy.withObjectProperty("metadata").put("name", name).put("uid", name);
-    return copy;
+    return Pod.of(copy);
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,15 +30,15 @@ class JobStatusDraftTest {
   void an_ended_pod_is_written_down_before_it_is_counted() {
     var draft = open(THREE, Optional.empty(), pod("a", "Succeeded"), pod("b", "Failed"), pod("c", "Running ready"));
     assertEquals(new Uncounted(List.of("a"), List.of("b")), Uncounted.of(draft.status()));
-    assertEquals(0, draft.status().path("succeeded").asInt());
-    assertEquals(1, draft.status().path("active").asInt());
-    assertEquals(1, draft.status().path("ready").asInt());
+    assertEquals(0, draft.status().json().path("succeeded").asInt());
+    assertEquals(1, draft.status().json().path("active").asInt());
+    assertEquals(1, draft.status().json().path("ready").asInt());
     assertEquals(Set.of("a", "b"), uids(draft));
 
     draft.released(Set.of("a", "b"));
     assertTrue(Uncounted.of(draft.status()).isEmpty());
-    assertEquals(1, draft.status().path("succeeded").asInt());
-    assertEquals(1, draft.status().path("failed").asInt());
+    assertEquals(1, draft.status().json().path("succeeded").asInt());
+    assertEquals(1, draft.status().json().path("failed").asInt());
   }
 
   @Test
@@ -46,7 +46,7 @@ class JobStatusDraftTest {
     var draft = open(THREE, Optional.empty(), pod("a", "Succeeded"), pod("b", "Succeeded"));
     draft.released(Set.of("b"));
     assertEquals(new Uncounted(List.of("a"), List.of()), Uncounted.of(draft.status()));
-    assertEquals(1, draft.status().path("succeeded").asInt());
+    assertEquals(1, draft.status().json().path("succeeded").asInt());
   }
 
   @Test
@@ -54,7 +54,7 @@ class JobStatusDraftTest {
     var job = job("parallelism: 3, completions: 3", "uncountedTerminatedPods: {succeeded: ['a', 'x']}");
     var draft = open(job, Optional.empty(), pod("a", "Succeeded"));
     assertEquals(new Uncounted(List.of("a"), List.of()), Uncounted.of(draft.status()));
-    assertEquals(1, draft.status().path("succeeded").asInt());
+    assertEquals(1, draft.status().json().path("succeeded").asInt());
     assertEquals(Set.of("a"), uids(draft));
   }
 
@@ -62,7 +62,7 @@ class JobStatusDraftTest {
   void a_pod_without_finalizer_has_been_counted() {
     var job = job("parallelism: 3, completions: 3", "succeeded: 1");
     var draft = open(job, Optional.empty(), pod("a", "Succeeded released"));
-    assertEquals(1, draft.status().path("succeeded").asInt());
+    assertEquals(1, draft.status().json().path("succeeded").asInt());
     assertTrue(draft.releasable().isEmpty());
   }
 
@@ -70,8 +70,8 @@ class JobStatusDraftTest {
   void a_success_of_an_index_is_known_by_its_index() {
     var job = job("completionMode: 'Indexed', parallelism: 3, completions: 9", "completedIndexes: '0,1', succeeded: 2");
     var draft = open(job, Optional.empty(), pod("a", "Succeeded index=2"), pod("b", "Succeeded index=1"));
-    assertEquals("0-2", draft.status().path("completedIndexes").asText());
-    assertEquals(3, draft.status().path("succeeded").asInt());
+    assertEquals("0-2", draft.status().json().path("completedIndexes").asText());
+    assertEquals(3, draft.status().json().path("succeeded").asInt());
     assertTrue(Uncounted.of(draft.status()).isEmpty());
     assertEquals(Set.of("a", "b"), uids(draft));
   }
@@ -82,8 +82,8 @@ class JobStatusDraftTest {
         "completedIndexes: '0', failedIndexes: '1', succeeded: 1");
     var draft = open(job, Optional.empty(), pod("a", "Failed index=0"), pod("b", "Succeeded index=1"),
         pod("c", "Failed index=2"), pod("d", "Succeeded index=2"));
-    assertEquals("0,2", draft.status().path("completedIndexes").asText());
-    assertEquals("1", draft.status().path("failedIndexes").asText());
+    assertEquals("0,2", draft.status().json().path("completedIndexes").asText());
+    assertEquals("1", draft.status().json().path("failedIndexes").asText());
     assertEquals(Set.of("a", "b", "c", "d"), uids(draft));
   }
 
@@ -101,7 +101,7 @@ class JobStatusDraftTest {
     var draft = open(THREE, Optional.of(ending), pod("a", "Running deleting"), pod("b", "Succeeded"));
     assertEquals(new Uncounted(List.of("b"), List.of("a")), Uncounted.of(draft.status()));
     assertEquals("DeadlineExceeded",
-        Conditions.in(draft.status(), "FailureTarget").orElseThrow().path("reason").asText());
+        draft.status().condition("FailureTarget").orElseThrow().json().path("reason").asText());
     draft.released(Set.of("a", "b"));
     assertEquals(Optional.empty(), draft.declare(), "one is still going away");
   }
@@ -113,21 +113,21 @@ class JobStatusDraftTest {
     draft.released(Set.of("a"));
     assertEquals(Optional.of(Ending.completed()), draft.declare());
     assertEquals(List.of("SuccessCriteriaMet", "Complete"), types(draft));
-    assertEquals("2026-01-01T12:00:00Z", draft.status().path("completionTime").asText());
+    assertEquals("2026-01-01T12:00:00Z", draft.status().json().path("completionTime").asText());
   }
 
   @Test
   void a_job_does_not_complete_before_its_start() {
-    var ahead = THREE.object().deepCopy();
+    var ahead = THREE.tree().deepCopy();
     ahead.withObjectProperty("status").put("startTime", "2026-01-01T13:00:00Z");
-    var draft = open(new Job(ahead), Optional.of(Ending.completed()));
+    var draft = open(Job.of(ahead), Optional.of(Ending.completed()));
     assertEquals(Optional.of(Ending.completed()), draft.declare());
-    assertEquals("2026-01-01T13:00:00Z", draft.status().path("completionTime").asText());
+    assertEquals("2026-01-01T13:00:00Z", draft.status().json().path("completionTime").asText());
   }
 
   private static List<String> types(JobStatusDraft draft) {
     var types = new ArrayList<String>();
-    draft.status().path("conditions").forEach(condition -> types.add(condition.path("type").asText()));
+    draft.status().json().path("conditions").forEach(condition -> types.add(condition.path("type").asText()));
     return types;
   }
 
@@ -145,12 +145,12 @@ class JobStatusDraftTest {
   @Test
   void a_resumed_job_has_its_whole_time_again() {
     var job = job("suspend: false", "conditions: [{type: 'Suspended', status: 'True'}]");
-    var status = job.object().withObjectProperty("status");
+    var status = job.editStatus();
     assertEquals(Optional.of(Suspension.RESUMED), Suspension.write(status, false, JobFixtures.NOW));
-    assertEquals("2026-01-01T12:00:00Z", status.path("startTime").asText());
+    assertEquals("2026-01-01T12:00:00Z", status.json().path("startTime").asText());
     assertEquals(Optional.empty(), Suspension.write(status, false, JobFixtures.NOW));
     assertEquals(Optional.of(Suspension.SUSPENDED), Suspension.write(status, true, JobFixtures.NOW));
-    assertFalse(status.has("startTime"));
-    assertFalse(job.isNew(), "its counters may be ahead of the cache of pods");
+    assertFalse(status.json().has("startTime"));
+    assertFalse(Jobs.isNew(job), "its counters may be ahead of the cache of pods");
   }
 }

@@ -8,12 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.node.EvictionPlan.Stay;
 import dev.keelson.orchestrator.controller.node.NodeTaintPlan.Eviction;
 import dev.keelson.orchestrator.controller.node.ZoneStates.Health;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.view.View;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,20 +33,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodePlansTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
-  private static ObjectNode node(String conditions, String spec) {
-    return Yaml.object("""
+  private static Node node(String conditions, String spec) {
+    return Node.of(Yaml.object("""
         metadata: {name: n, creationTimestamp: '2026-01-01T11:00:00Z'}
         spec: {%s}
         status: {conditions: [%s]}
-        """.formatted(spec, conditions));
+        """.formatted(spec, conditions)));
   }
 
-  private static ObjectNode ready(String status) {
+  private static Node ready(String status) {
     return node("{type: Ready, status: '" + status + "', lastHeartbeatTime: '2026-01-01T11:59:00Z'}", "");
   }
 
-  private static String taints(ObjectNode node, Eviction eviction) {
-    return NodeTaintPlan.taints(node, eviction, Times.seconds(NOW)).stream()
+  private static String taints(Node node, Eviction eviction) {
+    return NodeTaintPlan.taints(node, eviction, NOW).stream()
         .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect())
         .collect(Collectors.joining(" "));
   }
@@ -78,7 +83,7 @@ class NodePlansTest {
     var first = Heartbeat.observe(Optional.empty(), node, Optional.empty(), NOW);
     assertFalse(first.isSilent(NOW.plusSeconds(50)));
     assertTrue(first.isSilent(NOW.plusSeconds(51)));
-    var lease = Optional.of(Yaml.object("spec: {renewTime: '2020-01-01T00:00:00.000000Z'}"));
+    var lease = Optional.of(Lease.of(Yaml.object("spec: {renewTime: '2020-01-01T00:00:00.000000Z'}")));
     var renewed = Heartbeat.observe(Optional.of(first), node, lease, NOW.plusSeconds(40));
     assertFalse(renewed.isSilent(NOW.plusSeconds(90)), "the node's clock does not matter");
     assertEquals(renewed, Heartbeat.observe(Optional.of(renewed), node, lease, NOW.plusSeconds(80)));
@@ -93,16 +98,16 @@ class NodePlansTest {
   @Test
   void of_a_silent_node_nothing_is_known_but_what_others_say() {
     var silent = NodeHealthPlan.silent(node("{type: Ready, status: 'True', reason: KubeletReady, message: m},"
-        + "{type: NetworkUnavailable, status: 'False'}", ""), Times.seconds(NOW));
+        + "{type: NetworkUnavailable, status: 'False'}", ""), NOW);
     assertEquals("[{'type':'Ready','status':'Unknown','reason':'NodeStatusUnknown','message':'Kubelet stopped posting"
         + " node status.','lastTransitionTime':'2026-01-01T12:00:00Z'},"
         + "{'type':'NetworkUnavailable','status':'False'},"
         + "{'lastTransitionTime':'2026-01-01T12:00:00Z','type':'MemoryPressure','status':'Unknown',"
         + "'reason':'NodeStatusNeverUpdated','message':'Kubelet never posted node status.',"
         + "'lastHeartbeatTime':'2026-01-01T11:00:00Z'}",
-        silent.path("status").path("conditions").toString().replace('"', '\'').split(",\\{'lastTransitionTime':'"
+        silent.json().path("status").path("conditions").toString().replace('"', '\'').split(",\\{'lastTransitionTime':'"
             + "2026-01-01T12:00:00Z','type':'DiskPressure'", -1)[0]);
-    assertEquals(silent, NodeHealthPlan.silent(silent, Times.seconds(NOW.plusSeconds(9))), "it is said once");
+    assertEquals(silent, NodeHealthPlan.silent(silent, NOW.plusSeconds(9)), "it is said once");
   }
 
   @ParameterizedTest
@@ -113,11 +118,11 @@ class NodePlansTest {
   }
 
   private static ZoneStates zones(int ready, int unready) {
-    var nodes = new ArrayList<ObjectNode>();
+    var nodes = new ArrayList<Node>();
     for (int i = 0; i < ready + unready; i++) {
       nodes.add(ready(i < ready ? "True" : "Unknown"));
     }
-    return ZoneStates.count(nodes, node -> Conditions.isTrue(node, "Ready"), NOW);
+    return ZoneStates.count(nodes, node -> node.status().isTrue("Ready"), NOW);
   }
 
   @Test
@@ -142,8 +147,8 @@ class NodePlansTest {
   @Test
   void all_nodes_are_counted_once_a_round() {
     var counts = new AtomicInteger();
-    var nodes = new Known(List.of(ready("True"), ready("Unknown")), counts);
-    var heartbeats = new Heartbeats(nodes, new Known(List.of(), new AtomicInteger()));
+    var nodes = known(Node.TYPE, List.of(ready("True"), ready("Unknown")), counts);
+    var heartbeats = new Heartbeats(nodes, known(Lease.TYPE, List.of(), new AtomicInteger()));
     for (int down = 0; down < 1_000; down++) {
       heartbeats.zones(NOW);
     }
@@ -155,14 +160,18 @@ class NodePlansTest {
   @Test
   void nodes_are_not_silent_because_nobody_listened() {
     var node = ready("True");
-    var heartbeats = new Heartbeats(new Known(List.of(node), new AtomicInteger()),
-        new Known(List.of(), new AtomicInteger()));
+    var heartbeats = new Heartbeats(known(Node.TYPE, List.of(node), new AtomicInteger()),
+        known(Lease.TYPE, List.of(), new AtomicInteger()));
     heartbeats.zones(NOW);
     heartbeats.zones(NOW.plusSeconds(3_600));
     assertFalse(heartbeats.isSilent(node, NOW.plusSeconds(3_600)));
     heartbeats.zones(NOW.plusSeconds(3_620));
     heartbeats.zones(NOW.plusSeconds(3_640));
     assertTrue(heartbeats.isSilent(node, NOW.plusSeconds(3_651)));
+  }
+
+  private static <T extends ApiObject> Lister<T> known(ObjectType<T> type, List<T> objects, AtomicInteger counts) {
+    return new Lister<>(type, new Known(objects.stream().map(View::tree).toList(), counts));
   }
 
   /** Objects that do not change; counts how often all are asked for. */
@@ -198,9 +207,9 @@ class NodePlansTest {
     return EvictionPlan.stay(pod, taints, Sightings.of(Optional.empty(), pod, taints, NOW));
   }
 
-  private static ObjectNode pod(String tolerations) {
-    return Yaml.object("metadata: {uid: p, creationTimestamp: '2026-01-01T10:00:00Z'}\nspec: {tolerations: ["
-        + tolerations + "]}");
+  private static Pod pod(String tolerations) {
+    return Pod.of(Yaml.object("metadata: {uid: p, creationTimestamp: '2026-01-01T10:00:00Z'}\nspec: {tolerations: ["
+        + tolerations + "]}"));
   }
 
   @Test

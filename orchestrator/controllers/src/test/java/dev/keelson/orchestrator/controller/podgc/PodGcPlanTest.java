@@ -2,30 +2,30 @@ package dev.keelson.orchestrator.controller.podgc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PodGcPlanTest {
-  private static ObjectNode pod(String name, String phase, String node, int minute, boolean deleting) {
-    return Yaml.object("""
+  private static Pod pod(String name, String phase, String node, int minute, boolean deleting) {
+    return Pod.of(Yaml.object("""
         metadata: {name: %s, creationTimestamp: '2026-01-01T00:%02d:00Z'%s}
         spec: {nodeName: '%s'}
         status: {phase: %s}
-        """.formatted(name, minute, deleting ? ", deletionTimestamp: '2026-01-01T01:00:00Z'" : "", node, phase));
+        """.formatted(name, minute, deleting ? ", deletionTimestamp: '2026-01-01T01:00:00Z'" : "", node, phase)));
   }
 
-  private static final List<ObjectNode> PODS = List.of(
+  private static final List<Pod> PODS = List.of(
       pod("new", "Failed", "n1", 30, false), pod("old", "Succeeded", "n1", 10, false),
       pod("mid", "Failed", "n2", 20, false), pod("running", "Running", "n2", 1, false),
       pod("lost", "Pending", "", 2, true), pod("going", "Running", "n2", 3, true),
       pod("waits", "Pending", "", 4, false));
 
-  private static List<String> names(List<ObjectNode> pods) {
-    return pods.stream().map(Metadata::name).toList();
+  private static List<String> names(List<Pod> pods) {
+    return pods.stream().map(Pod::name).toList();
   }
 
   @Test
@@ -48,8 +48,8 @@ class PodGcPlanTest {
   void a_deleted_pod_goes_from_a_node_that_an_operator_has_given_up() {
     var down = Yaml.object("metadata: {name: n2}\nspec: {taints: [{key: node.kubernetes.io/out-of-service,"
         + " effect: NoExecute}]}\nstatus: {conditions: [{type: Ready, status: Unknown}]}");
-    assertEquals(List.of("going"), names(PodGcPlan.outOfService(PODS, List.of(down))));
+    assertEquals(List.of("going"), names(PodGcPlan.outOfService(PODS, List.of(Node.of(down)))));
     down.withObjectProperty("status").putArray("conditions").addObject().put("type", "Ready").put("status", "True");
-    assertEquals(List.of(), names(PodGcPlan.outOfService(PODS, List.of(down))));
+    assertEquals(List.of(), names(PodGcPlan.outOfService(PODS, List.of(Node.of(down)))));
   }
 }

@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,12 +61,13 @@ final class ClaimsTest {
 
   @Test
   void the_controller_is_known_by_kind_and_group_whatever_the_version() {
-    var child = Yaml.node("""
+    var child = Pod.of(Yaml.node("""
         metadata: {ownerReferences: [{apiVersion: apps/v1beta1, kind: ReplicaSet, name: a, uid: u, controller: true}]}
-        """);
-    assertEquals(Optional.of("a"), OwnerReferences.controllerName(child, "apps", "ReplicaSet"));
-    assertEquals(Optional.empty(), OwnerReferences.controllerName(child, "", "ReplicaSet"));
-    assertEquals(Optional.empty(), OwnerReferences.controllerName(child, "apps", "StatefulSet"));
+        """));
+    assertEquals(Optional.of("a"), OwnerReferences.controllerName(child, ReplicaSet.TYPE));
+    var ofCore = new ObjectType<>("", "v1", "replicasets", "ReplicaSet", ReplicaSet.VALUES);
+    assertEquals(Optional.empty(), OwnerReferences.controllerName(child, ofCore));
+    assertEquals(Optional.empty(), OwnerReferences.controllerName(child, StatefulSet.TYPE));
   }
 
   @Test
@@ -73,13 +78,13 @@ final class ClaimsTest {
           uid: c1
           ownerReferences:
           - {apiVersion: apps/v1, kind: ReplicaSet, name: rs, uid: u1, controller: true, blockOwnerDeletion: true}
-        """), Claims.adopting(child, owner()));
+        """), Claims.adopting(Pod.of(child), ReplicaSet.of(owner())).json());
     assertEquals(Yaml.node("metadata: {uid: c1, ownerReferences: [{$patch: delete, uid: u1}]}"),
-        Claims.releasing(child, owner()));
+        Claims.releasing(Pod.of(child), ReplicaSet.of(owner())).json());
   }
 
   private static String claim(ObjectNode owner, ObjectNode child) {
-    var claims = Claims.of(owner, SELECTOR, List.of(child));
+    var claims = Claims.of(ReplicaSet.of(owner), SELECTOR, List.of(Pod.of(child)));
     if (!claims.kept().isEmpty()) {
       return "kept";
     }

@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.controller.pods;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,7 +55,7 @@ final class DeletionOrderTest {
   @Test
   void among_pods_ready_about_as_long_the_one_restarted_more_goes_first() {
     var restarted = pod("n1", "Running", true, "11:00:00");
-    restarted.withObjectProperty("status").putArray("containerStatuses").addObject().put("restartCount", 3);
+    restarted.tree().withObjectProperty("status").putArray("containerStatuses").addObject().put("restartCount", 3);
     goesFirst(restarted, pod("n1", "Running", true, "11:00:01"));
   }
 
@@ -77,36 +77,37 @@ final class DeletionOrderTest {
     }
   }
 
-  private static ObjectNode anyPod(Random random) {
+  private static Pod anyPod(Random random) {
     var pod = pod(random.nextBoolean() ? "n" + random.nextInt(3) : "", List.of("Pending", "Running", "").get(
         random.nextInt(3)), random.nextBoolean(), "11:%02d:00".formatted(random.nextInt(60)));
-    Metadata.of(pod).put("uid", "u" + random.nextInt());
-    pod.withObjectProperty("status").putArray("containerStatuses").addObject().put("restartCount", random.nextInt(3));
+    Metadata.of(pod.tree()).put("uid", "u" + random.nextInt());
+    pod.tree().withObjectProperty("status").putArray("containerStatuses").addObject()
+        .put("restartCount", random.nextInt(3));
     return pod;
   }
 
-  private static void goesFirst(ObjectNode first, ObjectNode second) {
+  private static void goesFirst(Pod first, Pod second) {
     var order = new DeletionOrder(List.of(), NOW);
     assertEquals(List.of(first), order.first(List.of(first, second), 1));
     assertEquals(List.of(first), order.first(List.of(second, first), 1));
   }
 
-  private static ObjectNode ready() {
+  private static Pod ready() {
     return pod("n1", "Running", true, "11:00:00");
   }
 
-  private static ObjectNode cost(ObjectNode pod, String cost) {
-    Metadata.of(pod).withObjectProperty("annotations").put("controller.kubernetes.io/pod-deletion-cost", cost);
+  private static Pod cost(Pod pod, String cost) {
+    Metadata.of(pod.tree()).withObjectProperty("annotations").put("controller.kubernetes.io/pod-deletion-cost", cost);
     return pod;
   }
 
-  private static ObjectNode pod(String node, String phase, boolean ready, String readySince) {
-    return Yaml.object("""
+  private static Pod pod(String node, String phase, boolean ready, String readySince) {
+    return Pod.of(Yaml.object("""
         metadata: {uid: u1, creationTimestamp: "2026-11-21T09:00:00Z"}
         spec: {nodeName: "%s"}
         status:
           phase: "%s"
           conditions: [{type: Ready, status: "%s", lastTransitionTime: "2026-11-21T%sZ"}]
-        """.formatted(node, phase, ready ? "True" : "False", readySince));
+        """.formatted(node, phase, ready ? "True" : "False", readySince)));
   }
 }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
+import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -22,7 +24,7 @@ final class ExpectationsTest {
 
   private final Map<ObjectKey, ObjectNode> cache = new HashMap<>();
   private Instant now = Instant.parse("2026-11-21T12:00:00Z");
-  private final Expectations expectations = new Expectations(new Cached(), () -> now);
+  private final Expectations expectations = new Expectations(new Lister<>(Pod.TYPE, new Cached()), () -> now);
 
   @Test
   void who_ordered_nothing_waits_for_nothing() {
@@ -43,7 +45,7 @@ final class ExpectationsTest {
   void another_object_of_the_name_is_not_the_awaited_one() {
     expectations.created(OWNER, child(7));
     var other = child(8);
-    Metadata.of(other).put("uid", "c2");
+    Metadata.of(other.tree()).put("uid", "c2");
     show(other);
     assertFalse(expectations.areMet(OWNER));
   }
@@ -70,7 +72,7 @@ final class ExpectationsTest {
     expectations.seen(OWNER, child(7));
     assertFalse(expectations.areMet(OWNER));
     var ending = child(8);
-    Metadata.of(ending).put("deletionTimestamp", "2026-11-21T12:00:00Z");
+    Metadata.of(ending.tree()).put("deletionTimestamp", "2026-11-21T12:00:00Z");
     show(ending);
     assertTrue(expectations.areMet(OWNER));
     expectations.deleted(OWNER, child(9));
@@ -97,12 +99,13 @@ final class ExpectationsTest {
     assertTrue(expectations.areMet(OWNER));
   }
 
-  private void show(ObjectNode child) {
-    cache.put(ObjectKey.of(child), child);
+  private void show(Pod child) {
+    cache.put(ObjectKey.of(child), child.tree());
   }
 
-  private static ObjectNode child(int version) {
-    return Yaml.object("metadata: {name: pod, namespace: shop, uid: c1, resourceVersion: '%d'}".formatted(version));
+  private static Pod child(int version) {
+    return Pod.of(
+        Yaml.object("metadata: {name: pod, namespace: shop, uid: c1, resourceVersion: '%d'}".formatted(version)));
   }
 
   private final class Cached implements Indexer {

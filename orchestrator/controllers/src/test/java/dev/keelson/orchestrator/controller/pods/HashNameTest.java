@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,19 +28,19 @@ final class HashNameTest {
   @MethodSource("templates")
   void a_template_has_the_hash_that_kubernetes_gives_it(String line) {
     var words = line.split(" ", 2);
-    assertEquals(words[0], HashName.ofTemplate(Yaml.node(words[1]), OptionalInt.empty()));
+    assertEquals(words[0], HashName.ofTemplate(template(words[1]), OptionalInt.empty()));
   }
 
   @Test
   void what_kubernetes_does_not_know_yet_counts_when_it_is_there() {
-    var old = Yaml.node("{spec: {containers: [{name: c}]}}");
-    var young = Yaml.node("{spec: {hostnameOverride: x, containers: [{name: c}]}}");
+    var old = template("{spec: {containers: [{name: c}]}}");
+    var young = template("{spec: {hostnameOverride: x, containers: [{name: c}]}}");
     assertNotEquals(HashName.ofTemplate(old, OptionalInt.empty()), HashName.ofTemplate(young, OptionalInt.empty()));
   }
 
   @Test
   void a_collision_gives_another_hash() {
-    var template = Yaml.node("{spec: {containers: [{name: c}]}}");
+    var template = template("{spec: {containers: [{name: c}]}}");
     assertNotEquals(
         HashName.ofTemplate(template, OptionalInt.empty()), HashName.ofTemplate(template, OptionalInt.of(1)));
   }
@@ -59,6 +60,10 @@ final class HashNameTest {
         "{containers: [{env: [{valueFrom: {fileKeyRef: {key: b}}}]}]}", "{resourceClaims: [{resourceClaimName: a}]}",
         "{resourceClaims: [{resourceClaimName: b}]}", "{resources: {limits: {cpu: '2'}}}");
     assertEquals(specs.size(), specs.stream()
-        .map(spec -> HashName.ofTemplate(Yaml.node("{spec: " + spec + "}"), OptionalInt.empty())).distinct().count());
+        .map(spec -> HashName.ofTemplate(template("{spec: " + spec + "}"), OptionalInt.empty())).distinct().count());
+  }
+
+  private static PodTemplateSpec template(String yaml) {
+    return PodTemplateSpec.of(Yaml.node(yaml));
   }
 }

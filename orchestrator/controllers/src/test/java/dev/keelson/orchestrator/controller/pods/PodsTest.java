@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,16 +19,16 @@ final class PodsTest {
 
   @Test
   void pods_that_ended_or_end_do_not_count() {
-    assertTrue(Pods.isActive(Yaml.node("{status: {phase: Running}}")));
-    assertTrue(Pods.isActive(Yaml.node("{}")));
-    assertFalse(Pods.isActive(Yaml.node("{status: {phase: Succeeded}}")));
-    assertFalse(Pods.isActive(Yaml.node("{status: {phase: Failed}}")));
-    assertFalse(Pods.isActive(Yaml.node("{metadata: {deletionTimestamp: '2026-11-21T12:00:00Z'}}")));
+    assertTrue(Pods.isActive(pod("{status: {phase: Running}}")));
+    assertTrue(Pods.isActive(pod("{}")));
+    assertFalse(Pods.isActive(pod("{status: {phase: Succeeded}}")));
+    assertFalse(Pods.isActive(pod("{status: {phase: Failed}}")));
+    assertFalse(Pods.isActive(pod("{metadata: {deletionTimestamp: '2026-11-21T12:00:00Z'}}")));
   }
 
   @Test
   void a_ready_pod_is_available_after_the_time_it_is_asked_for() {
-    var pod = Yaml.node("""
+    var pod = pod("""
         status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-21T11:59:50Z"}]}
         """);
     assertTrue(Pods.isAvailable(pod, 0, NOON));
@@ -37,7 +40,7 @@ final class PodsTest {
 
   @Test
   void a_pod_that_is_not_ready_is_never_available() {
-    var pod = Yaml.node("""
+    var pod = pod("""
         status: {conditions: [{type: Ready, status: "False", lastTransitionTime: "2026-11-21T10:00:00Z"}]}
         """);
     assertFalse(Pods.isAvailable(pod, 0, NOON));
@@ -46,21 +49,22 @@ final class PodsTest {
 
   @Test
   void a_condition_keeps_the_time_of_its_transition_while_its_status_stays() {
-    var status = JsonNodeFactory.instance.objectNode();
-    Conditions.put(status, new Condition("Ready", "True", "A", ""), "t1");
-    Conditions.put(status, new Condition("Other", "True", "", ""), "t1");
-    Conditions.put(status, new Condition("Ready", "True", "B", "why"), "t2");
-    assertEquals("{\"conditions\":[{\"lastTransitionTime\":\"t1\",\"type\":\"Ready\",\"status\":\"True\","
-        + "\"reason\":\"B\",\"message\":\"why\"},"
-        + "{\"lastTransitionTime\":\"t1\",\"type\":\"Other\",\"status\":\"True\"}]}", status.toString());
-    Conditions.put(status, new Condition("Ready", "False", "", ""), "t3");
-    assertEquals("t3", Conditions.in(status, "Ready").orElseThrow().path("lastTransitionTime").asText());
+    var status = PodStatus.empty();
+    Conditions.put(status, new Condition("Ready", "True", "A", ""), NOON);
+    Conditions.put(status, new Condition("Other", "True", "", ""), NOON);
+    Conditions.put(status, new Condition("Ready", "True", "B", "why"), NOON.plusSeconds(2));
+    assertEquals("{\"conditions\":[{\"lastTransitionTime\":\"2026-11-21T12:00:00Z\",\"type\":\"Ready\","
+        + "\"status\":\"True\",\"reason\":\"B\",\"message\":\"why\"},"
+        + "{\"lastTransitionTime\":\"2026-11-21T12:00:00Z\",\"type\":\"Other\",\"status\":\"True\"}]}",
+        status.toString());
+    Conditions.put(status, new Condition("Ready", "False", "", ""), NOON.plusSeconds(3));
+    assertEquals("2026-11-21T12:00:03Z", status.json().at("/conditions/0/lastTransitionTime").asText());
   }
 
   @Test
   void the_last_condition_takes_the_list_along() {
-    var status = JsonNodeFactory.instance.objectNode();
-    Conditions.put(status, new Condition("Ready", "True", "", ""), "t1");
+    var status = PodStatus.empty();
+    Conditions.put(status, new Condition("Ready", "True", "", ""), NOON);
     Conditions.remove(status, "Ready");
     assertEquals("{}", status.toString());
   }
@@ -89,6 +93,10 @@ final class PodsTest {
           ownerReferences:
           - {apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: u1, controller: true, blockOwnerDeletion: true}
         spec: {containers: [{name: c, image: i}]}
-        """), Templates.pod(template, owner));
+        """), Templates.pod(PodTemplateSpec.of(template), ReplicaSet.of(owner)).json());
+  }
+
+  private static Pod pod(String yaml) {
+    return Pod.of(Yaml.node(yaml));
   }
 }

@@ -2,10 +2,11 @@ package dev.keelson.orchestrator.controller.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.controller.replica.ReplicaPlan.Observed;
 import dev.keelson.orchestrator.controller.replica.ReplicaPlan.Step;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,44 +60,45 @@ final class ReplicaPlanTest {
         new ReplicaStatus(owner("{}"), pods, NOW).nextAvailable());
     var later = new ReplicaStatus(owner("{}"), pods, NOW.plusSeconds(20));
     assertEquals(Optional.empty(), later.nextAvailable());
-    assertEquals(1, later.after(Optional.empty()).path("availableReplicas").asInt());
+    assertEquals(1, later.after(Optional.empty()).json().path("availableReplicas").asInt());
   }
 
   @Test
   void a_failure_is_reported_until_it_is_over() {
     var failing = new ReplicaStatus(owner("{}"), List.of(), NOW).after(Optional.of("exceeded quota"));
     assertEquals("[{\"lastTransitionTime\":\"2026-11-21T12:00:00Z\",\"type\":\"ReplicaFailure\",\"status\":\"True\","
-        + "\"reason\":\"FailedCreate\",\"message\":\"exceeded quota\"}]", failing.path("conditions").toString());
+        + "\"reason\":\"FailedCreate\",\"message\":\"exceeded quota\"}]", failing.json().path("conditions").toString());
     var owner = owner("{}");
-    owner.set("status", failing);
-    assertEquals(failing.path("conditions"),
-        new ReplicaStatus(owner, List.of(), NOW.plusSeconds(9)).after(Optional.of("other")).path("conditions"));
-    assertEquals(true, new ReplicaStatus(owner, List.of(), NOW).after(Optional.empty()).path("conditions").isEmpty());
+    owner.setStatus(failing);
+    assertEquals(failing.json().path("conditions"),
+        new ReplicaStatus(owner, List.of(), NOW.plusSeconds(9)).after(Optional.of("other")).json().path("conditions"));
+    assertEquals(true,
+        new ReplicaStatus(owner, List.of(), NOW).after(Optional.empty()).json().path("conditions").isEmpty());
   }
 
-  private static Step step(int wanted, List<ObjectNode> active) {
+  private static Step step(int wanted, List<Pod> active) {
     return ReplicaPlan.step(new Observed(wanted, active, active, NOW));
   }
 
-  private static List<ObjectNode> pods(int count) {
+  private static List<Pod> pods(int count) {
     return IntStream.range(0, count).mapToObj(i -> pod("p" + i, "n1", "True")).toList();
   }
 
-  private static ObjectNode owner(String status) {
-    return Yaml.object("""
+  private static ReplicaSet owner(String status) {
+    return ReplicaSet.of(Yaml.object("""
         metadata: {name: web, namespace: shop, uid: u1, generation: 4}
         spec: {replicas: 3, minReadySeconds: 30, template: {metadata: {labels: {app: web}}}}
         status: %s
-        """.formatted(status));
+        """.formatted(status)));
   }
 
-  private static ObjectNode pod(String name, String node, String ready) {
-    return Yaml.object("""
+  private static Pod pod(String name, String node, String ready) {
+    return Pod.of(Yaml.object("""
         metadata: {name: %1$s, namespace: shop, uid: %1$s, labels: {app: web, more: x}}
         spec: {nodeName: "%2$s"}
         status:
           phase: Running
           conditions: [{type: Ready, status: "%3$s", lastTransitionTime: "2026-11-21T11:59:50Z"}]
-        """.formatted(name, node, ready));
+        """.formatted(name, node, ready)));
   }
 }

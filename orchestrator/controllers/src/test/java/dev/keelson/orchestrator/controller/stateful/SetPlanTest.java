@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.controller.stateful.SetPlan.Action;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +20,7 @@ class SetPlanTest {
   private static final String PARALLEL = ", podManagementPolicy: 'Parallel'";
 
   private static StatefulSet set(String spec) {
-    return new StatefulSet(Yaml.object("""
+    return StatefulSet.of(Yaml.object("""
         {apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: {name: 'web', namespace: 'default', uid: 's',
          generation: 3}, spec: {serviceName: 'nginx', %s}, status: {}}""".formatted(spec)));
   }
@@ -36,7 +40,7 @@ class SetPlanTest {
     pod.withObjectProperty("status").put("phase", parts.getFirst()).putArray("conditions").addObject()
         .put("type", "Ready").put("status", parts.contains("ready") ? "True" : "False")
         .put("lastTransitionTime", "2026-01-01T11:59:50Z");
-    return new SetPod(pod);
+    return new SetPod(Pod.of(pod));
   }
 
   /** Pods from ordinal 0 on, by their words; "-" is none. */
@@ -154,18 +158,18 @@ class SetPlanTest {
   @Test
   void a_set_that_is_deleted_does_nothing() {
     var observed = observed("replicas: 3");
-    observed.set().object().withObjectProperty("metadata").put("deletionTimestamp", "2026-01-01T12:00:00Z");
+    observed.set().tree().withObjectProperty("metadata").put("deletionTimestamp", "2026-01-01T12:00:00Z");
     assertTrue(SetPlan.actions(observed).isEmpty());
   }
 
   @Test
   void the_update_is_over_when_all_pods_are_new_and_ready() {
-    var going = SetStatus.of(observed("replicas: 2", "Running ready old", "Running ready"), 0);
+    var going = SetStatus.of(observed("replicas: 2", "Running ready old", "Running ready"), 0).json();
     assertEquals("r1", going.path("currentRevision").asText());
     assertEquals("r2", going.path("updateRevision").asText());
     assertEquals(1, going.path("currentReplicas").asInt());
     assertEquals(1, going.path("updatedReplicas").asInt());
-    var over = SetStatus.of(observed("replicas: 2", "Running ready", "Running ready"), 0);
+    var over = SetStatus.of(observed("replicas: 2", "Running ready", "Running ready"), 0).json();
     assertEquals("r2", over.path("currentRevision").asText());
     assertEquals(2, over.path("currentReplicas").asInt());
     assertEquals(3, over.path("observedGeneration").asInt());
@@ -183,7 +187,7 @@ class SetPlanTest {
     var set = set("replicas: 1, selector: {matchLabels: {app: 'web'}}, volumeClaimTemplates:"
         + " [{metadata: {name: 'www'}, spec: {}, status: {phase: 'Pending'}}]");
     var template = Yaml.node("{metadata: {labels: {app: 'web'}}, spec: {volumes: [{name: 'www'}, {name: 'tmp'}]}}");
-    var pod = Identity.pod(set, 3, template, "r2");
+    var pod = Identity.pod(set, 3, PodTemplateSpec.of(template), "r2").json();
     assertEquals("web-3", pod.path("metadata").path("name").asText());
     assertEquals("{\"app\":\"web\",\"statefulset.kubernetes.io/pod-name\":\"web-3\","
         + "\"apps.kubernetes.io/pod-index\":\"3\",\"controller-revision-hash\":\"r2\"}",
@@ -192,7 +196,7 @@ class SetPlanTest {
     assertEquals("nginx", pod.path("spec").path("subdomain").asText());
     assertEquals("[{\"name\":\"www\",\"persistentVolumeClaim\":{\"claimName\":\"www-web-3\"}},{\"name\":\"tmp\"}]",
         pod.path("spec").path("volumes").toString());
-    var claim = Identity.claim(set, set.claimTemplates().get(0), 3);
+    var claim = Identity.claim(set, set.spec().volumeClaimTemplates().get(0), 3).json();
     assertEquals("www-web-3", claim.path("metadata").path("name").asText());
     assertEquals("{\"app\":\"web\"}", claim.path("metadata").path("labels").toString());
     assertTrue(claim.path("status").isMissingNode());
@@ -200,16 +204,16 @@ class SetPlanTest {
 
   @Test
   void claims_belong_to_who_takes_them_along() {
-    var claim = Yaml.object("{metadata: {name: 'www-web-0'}}");
+    var claim = PersistentVolumeClaim.of(Yaml.object("{metadata: {name: 'www-web-0'}}"));
     var pod = pod(0, "Running ready").object();
     var scaled = set("replicas: 1, persistentVolumeClaimRetentionPolicy: {whenScaled: 'Delete'}");
     assertTrue(Retention.changed(scaled, pod, false, claim).isEmpty());
     var condemned = Retention.changed(scaled, pod, true, claim).orElseThrow();
-    assertEquals("u0", condemned.path("metadata").path("ownerReferences").get(0).path("uid").asText());
+    assertEquals("u0", condemned.json().path("metadata").path("ownerReferences").get(0).path("uid").asText());
     var saved = Retention.changed(scaled, pod, false, condemned).orElseThrow();
-    assertTrue(saved.path("metadata").path("ownerReferences").isMissingNode());
+    assertTrue(saved.json().path("metadata").path("ownerReferences").isMissingNode());
     var whole = set("replicas: 1, persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}");
-    assertEquals("s", Retention.changed(whole, pod, true, claim).orElseThrow()
+    assertEquals("s", Retention.changed(whole, pod, true, claim).orElseThrow().json()
         .path("metadata").path("ownerReferences").get(0).path("uid").asText());
   }
 }

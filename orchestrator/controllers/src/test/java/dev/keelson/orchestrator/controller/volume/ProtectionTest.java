@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +25,8 @@ class ProtectionTest {
       boolean deleting, String finalizer, boolean used, String finalizers) {
     var claim = Yaml.object("metadata: {name: c" + (deleting ? ", deletionTimestamp: '2026-01-01T00:00:00Z'" : "")
         + ", finalizers: [" + finalizer + "]}");
-    assertEquals(finalizers, Protection.OF_CLAIMS.change(claim, () -> used)
-        .map(changed -> Metadata.finalizers(changed).toString()).orElse("same"));
+    assertEquals(finalizers, Protection.OF_CLAIMS.change(PersistentVolumeClaim.of(claim), () -> used)
+        .map(changed -> Metadata.finalizers(changed.json()).toString()).orElse("same"));
   }
 
   @Test
@@ -35,11 +36,11 @@ class ProtectionTest {
         spec: {nodeName: n, volumes: [{name: v, persistentVolumeClaim: {claimName: c}}, {name: e, ephemeral: {}}]}
         status: {phase: Running}
         """);
-    assertTrue(ClaimProtectionController.isUsed(claim("c", ""), List.of(pod)));
-    assertTrue(ClaimProtectionController.isUsed(claim("p-e", ""), List.of(pod)));
-    assertFalse(ClaimProtectionController.isUsed(claim("d", ""), List.of(pod)));
+    assertTrue(ClaimProtectionController.isUsed(claim("c", ""), List.of(Pod.of(pod))));
+    assertTrue(ClaimProtectionController.isUsed(claim("p-e", ""), List.of(Pod.of(pod))));
+    assertFalse(ClaimProtectionController.isUsed(claim("d", ""), List.of(Pod.of(pod))));
     pod.withObjectProperty("status").put("phase", "Failed");
-    assertFalse(ClaimProtectionController.isUsed(claim("c", ""), List.of(pod)));
+    assertFalse(ClaimProtectionController.isUsed(claim("c", ""), List.of(Pod.of(pod))));
   }
 
   @ParameterizedTest
@@ -54,11 +55,12 @@ class ProtectionTest {
         spec: {nodeName: n, volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}
         status: {phase: Failed}
         """.formatted(deleted));
-    assertEquals(used, ClaimProtectionController.isUsed(claim("c", provisioner), List.of(pod)));
+    assertEquals(used, ClaimProtectionController.isUsed(claim("c", provisioner), List.of(Pod.of(pod))));
   }
 
-  private static ObjectNode claim(String name, String provisioner) {
-    return Yaml.object("metadata: {name: %s, annotations: {volume.kubernetes.io/storage-provisioner: '%s'}}"
-        .formatted(name, provisioner));
+  private static PersistentVolumeClaim claim(String name, String provisioner) {
+    return PersistentVolumeClaim.of(Yaml.object(
+        "metadata: {name: %s, annotations: {volume.kubernetes.io/storage-provisioner: '%s'}}"
+        .formatted(name, provisioner)));
   }
 }

@@ -41,6 +41,7 @@ final class Accessors {
       case Enumeration enumeration -> {
         getter(enumeration.boxed(owner), enumeration.valueType(owner) + ".read(" + node + ")");
         setter("", enumeration.boxed(owner), enumeration.valueType(owner) + ".write(value)");
+        setterIfUnset(enumeration.boxed(owner), "writeIfEmpty");
         text();
       }
       case Struct struct -> {
@@ -79,8 +80,11 @@ final class Accessors {
       getter("Optional<" + scalar.boxed(owner) + ">", "readOptional(%s, ValueType.%s)".formatted(constant, scalar));
     }
     setter("", type, scalar.valueType(owner) + ".write(value)");
-    if (isTime || scalar == Scalar.QUANTITY || scalar == Scalar.BYTES) {
-      text();
+    switch (scalar) {
+      case TIME, MICRO_TIME, QUANTITY, BYTES -> text();
+      case STRING -> setterIfUnset(type, "writeIfEmpty");
+      case BOOLEAN, INT, LONG, INT_OR_STRING -> setterIfUnset(type, field.pointer() ? "writeIfAbsent" : "writeIfEmpty");
+      case DOUBLE, ANY -> { }
     }
   }
 
@@ -118,5 +122,10 @@ final class Accessors {
   private void setter(String suffix, String type, String expression) {
     code.append("  public %s set%s%s(%s value) { write(%s, %s); return this; }\n"
         .formatted(owner.name(), name, suffix, type, constant, expression));
+  }
+
+  private void setterIfUnset(String type, String writer) {
+    code.append("  public void set%sIfUnset(%s value) { %s(%s, %s, value); }\n"
+        .formatted(name, type, writer, constant, field.type().valueType(owner)));
   }
 }

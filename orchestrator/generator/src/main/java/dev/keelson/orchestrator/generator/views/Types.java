@@ -71,6 +71,26 @@ final class Types {
         .toList();
   }
 
+  /** The kinds with metadata, and all structs in them. */
+  Set<TypeName> structsInObjects() {
+    var found = new HashSet<TypeName>();
+    structs().stream().filter(this::isObject).forEach(kind -> collect(new Struct(kind), found));
+    return found;
+  }
+
+  private void collect(FieldType type, Set<TypeName> found) {
+    switch (type) {
+      case ListOf(var items) -> collect(items, found);
+      case MapOf(var values) -> collect(values, found);
+      case Struct(var name) when !found.contains(name) -> {
+        found.add(name);
+        fields(name).forEach(field -> collect(field.type(), found));
+        embedded(name).forEach(inner -> collect(new Struct(inner), found));
+      }
+      default -> { }
+    }
+  }
+
   private boolean isSuperseded(TypeName name) {
     var stable = new TypeName(name.groupVersion().replaceFirst("beta\\d+$", ""), name.name());
     return !stable.equals(name)

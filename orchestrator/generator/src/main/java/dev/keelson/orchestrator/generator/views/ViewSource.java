@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class ViewSource {
   private ViewSource() {}
 
-  static String of(Types types, TypeName struct) {
+  static String of(Types types, TypeName struct, boolean isBuiltIn) {
     var fields = types.fields(struct);
     var condition = conditionType(types, fields).map(type -> type.seenFrom(struct));
     var parents = (types.isObject(struct) ? "ApiObject" : "View")
@@ -41,7 +41,7 @@ final class ViewSource {
           /** Removes those of its own fields that Kubernetes omits because they are empty, false or 0. */
           public %1$s omitEmpty() { removeZeros(%3$s); return this; }
         """.formatted(struct.name(), parents, omitted(fields)));
-    if (types.isObject(struct)) {
+    if (isBuiltIn && types.isObject(struct)) {
       code.append(objectType(struct));
     }
     condition.ifPresent(type -> code.append("  public %1$s newCondition() { return %1$s.empty(); }\n".formatted(type)));

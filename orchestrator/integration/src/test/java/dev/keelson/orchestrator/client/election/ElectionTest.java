@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.local.StoreFence;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -154,19 +155,20 @@ class ElectionTest {
     var servers = new FakeServers("b");
     var fenced = Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"));
     var agreed = lease("a/first", "first");
-    assertFalse(fenced.isDue(agreed, "first", Instant.EPOCH));
+    assertFalse(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH));
 
     servers.report("a", Servers.State.HUNG);
-    assertTrue(fenced.isDue(agreed, "first", Instant.EPOCH));
-    assertFalse(Takeover.whenDown(servers).isDue(agreed, "first", Instant.EPOCH));
+    assertTrue(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH));
+    assertFalse(Takeover.whenDown(servers).isDue(Lease.of(agreed), "first", Instant.EPOCH));
     fenced.changedHands(Instant.EPOCH);
-    assertFalse(fenced.isDue(agreed, "first", Instant.EPOCH.plusSeconds(60)));
-    assertTrue(fenced.isDue(agreed, "first", Instant.EPOCH.plusSeconds(3_600)));
+    assertFalse(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH.plusSeconds(60)));
+    assertTrue(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH.plusSeconds(3_600)));
 
     servers.report("a", Servers.State.DOWN);
-    assertTrue(fenced.isDue(agreed, "first", Instant.EPOCH));
-    assertFalse(fenced.isDue(lease("a/first", "client-go"), "client-go", Instant.EPOCH), "a former holder's");
-    assertFalse(Takeover.onExpiry().isDue(agreed, "first", Instant.EPOCH));
+    assertTrue(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH));
+    assertFalse(fenced.isDue(Lease.of(lease("a/first", "client-go")), "client-go", Instant.EPOCH),
+        "a former holder's");
+    assertFalse(Takeover.onExpiry().isDue(Lease.of(agreed), "first", Instant.EPOCH));
   }
 
   @Test

@@ -13,8 +13,8 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.volume.ClaimView;
-import dev.keelson.orchestrator.volume.VolumeView;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ final class DeletedNodesTest {
 
   private static List<String> volumes(ApiClient client) {
     return client.list(ResourceTypes.PERSISTENT_VOLUMES, Selection.ALL).items().stream()
-        .map(volume -> Metadata.name(volume) + " " + new VolumeView(volume).phase()).toList();
+        .map(volume -> Metadata.name(volume) + " " + volume.at("/status/phase").asText()).toList();
   }
 
   @Test
@@ -81,9 +81,10 @@ final class DeletedNodesTest {
       api.run("persistent-volume-binder", 1, BinderController::new);
       var eventually = new Eventually(api, ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
       eventually.that(() -> "no provisioner is asked", () -> claim(client).toString().contains("storage-provisioner"));
-      assertEquals("there", new ClaimView(claim(client)).selectedNode());
+      assertEquals("there", VolumeClaims.selectedNode(PersistentVolumeClaim.of(claim(client))));
       client.delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.usual());
-      eventually.that(() -> claim(client).toString(), () -> new ClaimView(claim(client)).selectedNode().isEmpty());
+      eventually.that(() -> claim(client).toString(),
+          () -> VolumeClaims.selectedNode(PersistentVolumeClaim.of(claim(client))).isEmpty());
     }
   }
 

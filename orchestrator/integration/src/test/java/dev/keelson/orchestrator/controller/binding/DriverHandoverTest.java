@@ -15,6 +15,8 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -42,7 +44,7 @@ final class DriverHandoverTest {
           allowVolumeExpansion: true"""));
       Supplier<ObjectNode> current = () -> client.get(PERSISTENT_VOLUME_CLAIMS, CLAIM);
       eventually.that(() -> current.get().toString(),
-          () -> VolumeAnnotations.get(current.get(), VolumeAnnotations.PROVISIONER).equals(DRIVER));
+          () -> ApiObject.of(current.get()).annotation(VolumeAnnotations.PROVISIONER).equals(DRIVER));
 
       client.create(PERSISTENT_VOLUMES, "", Yaml.object("""
           metadata:
@@ -56,14 +58,14 @@ final class DriverHandoverTest {
              azureDisk: {kind: Managed, diskName: d, diskURI: /subscriptions/d}}""".formatted(Metadata.uid(claim))));
       eventually.that(() -> current.get().toString(),
           () -> current.get().at("/status/capacity/storage").asText().equals("1Gi"));
-      eventually.that(() -> "no migrated-to", () -> VolumeAnnotations
-          .get(client.get(PERSISTENT_VOLUMES, VOLUME), VolumeAnnotations.MIGRATED_TO).equals(DRIVER));
+      eventually.that(() -> "no migrated-to", () -> client.get(PersistentVolume.TYPE, VOLUME)
+        .annotation(VolumeAnnotations.MIGRATED_TO).equals(DRIVER));
 
       client.patch(PERSISTENT_VOLUME_CLAIMS, CLAIM,
           Patch.merge(Yaml.node("{spec: {resources: {requests: {storage: 3Gi}}}}")));
       eventually.that(() -> "no event", () -> !client.list(EVENTS, Selection.ofFields("reason=ExternalExpanding"))
           .items().isEmpty());
-      assertEquals(DRIVER, VolumeAnnotations.get(current.get(), "volume.kubernetes.io/storage-resizer"));
+      assertEquals(DRIVER, ApiObject.of(current.get()).annotation("volume.kubernetes.io/storage-resizer"));
     }
   }
 }

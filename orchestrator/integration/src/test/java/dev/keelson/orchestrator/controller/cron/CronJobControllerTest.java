@@ -11,11 +11,14 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.job.Jobs;
 import dev.keelson.orchestrator.controller.ttl.ExpiryController;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.value.Times;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -78,7 +81,7 @@ final class CronJobControllerTest {
   }
 
   private static boolean isOver(ObjectNode job) {
-    return new ChildJob(job).isFinished();
+    return Jobs.isFinished(Job.of(job));
   }
 
   private void finish(ApiClient client, ObjectNode job) {
@@ -138,7 +141,7 @@ final class CronJobControllerTest {
       informers.synced().join();
       informers.close();
       var running = client.create(ResourceTypes.JOBS, "default",
-          JobCreation.job(new CronJob(stored), now.get().minusSeconds(60)));
+          JobCreation.job(CronJob.of(stored), now.get().minusSeconds(60)).tree());
       controller.reconcile(KEY);
       assertEquals(List.of(Metadata.name(running)), jobs(client).stream().map(Metadata::name).toList());
       assertEquals(Metadata.uid(running),

@@ -10,13 +10,14 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -76,7 +77,8 @@ final class DaemonSetControllerTest {
 
   private static void assertOneEach(List<ObjectNode> pods) {
     var byNode = new HashMap<String, Integer>();
-    pods.stream().filter(Pods::isActive).forEach(pod -> byNode.merge(new DaemonPod(pod).node(), 1, Integer::sum));
+    pods.stream().filter(States::isActive)
+        .forEach(pod -> byNode.merge(new DaemonPod(Pod.of(pod)).node(), 1, Integer::sum));
     assertTrue(byNode.values().stream().allMatch(count -> count == 1), () -> "pods by node: " + byNode);
   }
 
@@ -96,11 +98,11 @@ final class DaemonSetControllerTest {
   }
 
   private static void serve(TestKubelet kubelet, ObjectNode pod) {
-    if (Pods.isDeleting(pod)) {
+    if (Metadata.isDeleting(pod)) {
       kubelet.remove(pod);
-    } else if (Pods.nodeName(pod).isEmpty()) {
-      kubelet.bind(pod, new DaemonPod(pod).node());
-    } else if (!Pods.isReady(pod)) {
+    } else if (pod.at("/spec/nodeName").asText().isEmpty()) {
+      kubelet.bind(pod, new DaemonPod(Pod.of(pod)).node());
+    } else if (!States.isReady(pod)) {
       kubelet.run(pod);
     }
   }

@@ -11,15 +11,17 @@ import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Indexer;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Changes;
 import dev.keelson.orchestrator.live.EagerKubelet;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -72,21 +74,21 @@ final class DeploymentControllerTest {
     changes.await("rolled out", () -> isRolledOut("a"));
     // Another watch told of the deployment; this one of its pods may be behind.
     changes.await("its pods seen",
-        () -> pods.inNamespace("default").stream().filter(Pods::isReady).count() == REPLICAS);
+        () -> pods.inNamespace("default").stream().filter(States::isReady).count() == REPLICAS);
     changes.always(api.informers(), ResourceTypes.PODS, () -> {
-      var active = pods.inNamespace("default").stream().filter(Pods::isActive).toList();
-      var ready = active.stream().filter(Pods::isReady).count();
+      var active = pods.inNamespace("default").stream().filter(States::isActive).toList();
+      var ready = active.stream().filter(States::isReady).count();
       return active.size() > REPLICAS + SURGE || ready < REPLICAS - MISSING ? active.size() + "/" + ready : "";
     });
     change("spec: {template: {spec: {containers: [{name: c, image: b}]}}}");
     changes.await("rolled out", () -> isRolledOut("b"));
     var deployment = client.get(ResourceTypes.DEPLOYMENTS, WEB);
-    assertEquals("2", Annotations.text(deployment, Annotations.REVISION));
+    assertEquals("2", ApiObject.of(deployment).annotation(Annotations.REVISION));
     assertEquals("[Available True MinimumReplicasAvailable, Progressing True NewReplicaSetAvailable]",
         conditions(deployment));
     assertEquals("[1 0, 2 6]", sets.inNamespace("default").stream()
-        .map(set -> Annotations.text(set, Annotations.REVISION) + " " + Sets.replicas(set)).sorted().toList()
-        .toString());
+        .map(set -> ApiObject.of(set).annotation(Annotations.REVISION) + " " + Sets.replicas(ReplicaSet.of(set)))
+        .sorted().toList().toString());
   }
 
   @Test
@@ -98,9 +100,10 @@ final class DeploymentControllerTest {
     change("spec: {template: {spec: {containers: [{name: c, image: a}]}}}");
     changes.await("rolled out", () -> isRolledOut("a"));
     assertEquals(2, sets.inNamespace("default").size());
-    var newest = sets.inNamespace("default").stream().filter(set -> Sets.replicas(set) > 0).findFirst().orElseThrow();
-    assertEquals("3", Annotations.text(newest, Annotations.REVISION));
-    assertEquals("1", Annotations.text(newest, "deployment.kubernetes.io/revision-history"));
+    var newest = sets.inNamespace("default").stream().filter(set -> Sets.replicas(ReplicaSet.of(set)) > 0)
+        .findFirst().orElseThrow();
+    assertEquals("3", ApiObject.of(newest).annotation(Annotations.REVISION));
+    assertEquals("1", ApiObject.of(newest).annotation("deployment.kubernetes.io/revision-history"));
   }
 
   @Test
@@ -111,7 +114,7 @@ final class DeploymentControllerTest {
         + "[{name: c, image: broken}]}}}");
     // On a slow machine the deadline can pass before the first old pod goes, and once more after it.
     changes.await("timed out", () -> conditions(deployment()).contains("Progressing False ProgressDeadlineExceeded")
-        && Sets.counted(deployment(), "availableReplicas") == REPLICAS - MISSING);
+        && deployment().at("/status/availableReplicas").asInt() == REPLICAS - MISSING);
     change("spec: {template: {spec: {containers: [{name: c, image: a}]}}}");
     changes.await("rolled out", () -> isRolledOut("a"));
   }
@@ -123,7 +126,7 @@ final class DeploymentControllerTest {
     change("spec: {paused: true, template: {spec: {containers: [{name: c, image: b}]}}}");
     changes.await("paused", () -> conditions(deployment()).contains("Progressing Unknown DeploymentPaused"));
     change("spec: {replicas: 8}");
-    changes.await("scaled", () -> Sets.counted(deployment(), "availableReplicas") == 8);
+    changes.await("scaled", () -> deployment().at("/status/availableReplicas").asInt() == 8);
     assertEquals(1, sets.inNamespace("default").size());
     change("spec: {paused: false, replicas: 6}");
     changes.await("rolled out", () -> isRolledOut("b"));
@@ -163,7 +166,7 @@ final class DeploymentControllerTest {
     var random = new SplittableRandom(seed);
     create();
     changes.always(api.informers(), ResourceTypes.REPLICA_SETS, () -> {
-      int size = Sets.replicas(sets.inNamespace("default"));
+      int size = Sets.replicas(ReplicaSet.TYPE.views(sets.inNamespace("default")));
       return size > REPLICAS + SURGE ? size + " replicas" : "";
     });
     var image = "a";
@@ -211,8 +214,8 @@ final class DeploymentControllerTest {
   private boolean isRolledOut(String image) {
     return deployments.get(WEB)
         .filter(each -> each.at("/spec/template/spec/containers/0/image").asText().equals(image))
-        .filter(each -> Progress.isComplete(each, each.path("status")))
-        .filter(each -> Conditions.find(each, "Progressing").stream()
+        .filter(each -> Progress.isComplete(Deployment.of(each), Deployment.of(each).status()))
+        .filter(each -> States.condition(each, "Progressing").stream()
             .anyMatch(condition -> condition.path("reason").asText().equals("NewReplicaSetAvailable")))
         .isPresent();
   }

@@ -10,14 +10,13 @@ import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.ControllerContext;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Changes;
 import dev.keelson.orchestrator.live.EagerKubelet;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.live.TestKinds;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
@@ -78,7 +77,7 @@ final class DisruptionControllerTest {
         "status: {conditions: [{type: DisruptionTarget, status: 'True', reason: PreemptionByScheduler}]}")).status());
     api.run("disruption-controller", 4, DisruptionControllerTest::impatient);
     var pods = api.informers().of(ResourceTypes.PODS);
-    changes.await("taken back", () -> pods.get(spared).flatMap(pod -> Conditions.find(pod, "DisruptionTarget"))
+    changes.await("taken back", () -> pods.get(spared).flatMap(pod -> States.condition(pod, "DisruptionTarget"))
         .filter(condition -> condition.path("status").asText().equals("False")).isPresent());
   }
 
@@ -139,7 +138,7 @@ final class DisruptionControllerTest {
 
   private void evictReadyPod() {
     var pod = client.list(ResourceTypes.PODS, Selection.of("default")).items().stream()
-        .filter(each -> Pods.isActive(each) && Pods.isReady(each)).findFirst().orElseThrow();
+        .filter(each -> States.isActive(each) && States.isReady(each)).findFirst().orElseThrow();
     var eviction = JsonNodeFactory.instance.objectNode().put("apiVersion", "policy/v1").put("kind", "Eviction");
     eviction.putObject("metadata").put("name", Metadata.name(pod)).put("namespace", "default");
     client.post(ResourceTypes.PODS, ObjectKey.of(pod), "eviction", eviction);

@@ -23,6 +23,7 @@ import dev.keelson.orchestrator.live.TestKinds;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -232,9 +233,11 @@ class GarbageControllerTest {
     var graph = new Graph(api.informers());
     Discovery.read(client).where(resource -> resource.type().equals(type)).forEach(graph::add);
     TestKinds.replaceVersion(client, type, "v1");
-    assertEquals(Map.of(Metadata.uid(owner), OwnerState.SOLID), new Owners(client, graph).states(child));
+    assertEquals(Map.of(Metadata.uid(owner), OwnerState.SOLID),
+        new Owners(client, graph).states(ApiObject.of(child)));
     client.delete(new ResourceType("example.com", "v1", "things", "Thing"), ObjectKey.of(owner), Deletion.usual());
-    assertEquals(Map.of(Metadata.uid(owner), OwnerState.ABSENT), new Owners(client, graph).states(child));
+    assertEquals(Map.of(Metadata.uid(owner), OwnerState.ABSENT),
+        new Owners(client, graph).states(ApiObject.of(child)));
   }
 
   @Test

@@ -15,15 +15,15 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.pods.Conditions;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -109,7 +109,7 @@ final class JobControllerTest {
   }
 
   private static boolean isFinished(ObjectNode job) {
-    return new Job(job).isFinished();
+    return Jobs.isFinished(Job.of(job));
   }
 
   @Test
@@ -124,7 +124,7 @@ final class JobControllerTest {
       assertEquals("{}", job.path("status").path("uncountedTerminatedPods").toString());
       assertEquals(List.of("SuccessCriteriaMet", "Complete"),
           job.path("status").path("conditions").valueStream().map(each -> each.path("type").asText()).toList());
-      assertEquals("CompletionsReached", Conditions.find(job, "Complete").orElseThrow().path("reason").asText());
+      assertEquals("CompletionsReached", States.condition(job, "Complete").orElseThrow().path("reason").asText());
       assertTrue(pods(api.admin()).stream().allMatch(pod -> Metadata.finalizers(pod).isEmpty()));
     }
   }
@@ -136,11 +136,11 @@ final class JobControllerTest {
       run(api, 1);
       api.admin().create(ResourceTypes.JOBS, "default",
           job("completionMode: 'Indexed', parallelism: 2, completions: 3, backoffLimitPerIndex: 1"));
-      var job = drive(api.admin(), pod -> kubelet.end(pod, new JobPod(pod).index().orElseThrow() == 1 ? 1 : 0));
+      var job = drive(api.admin(), pod -> kubelet.end(pod, new JobPod(Pod.of(pod)).index().orElseThrow() == 1 ? 1 : 0));
       assertEquals("0,2", job.path("status").path("completedIndexes").asText());
       assertEquals("1", job.path("status").path("failedIndexes").asText());
       assertEquals(2, job.path("status").path("failed").asInt());
-      assertEquals("FailedIndexes", Conditions.find(job, "Failed").orElseThrow().path("reason").asText());
+      assertEquals("FailedIndexes", States.condition(job, "Failed").orElseThrow().path("reason").asText());
       var pod = pods(api.admin()).getFirst();
       var index = pod.path("metadata").path("labels").path(JobPod.INDEX).asText();
       assertEquals("pi-" + index, pod.path("spec").path("hostname").asText());
@@ -159,11 +159,11 @@ final class JobControllerTest {
         first[0] = first[0].isEmpty() ? Metadata.uid(pod) : first[0];
         if (Metadata.uid(pod).equals(first[0])) {
           kubelet.end(pod, 1);
-        } else if (Pods.isDeleting(pod)) {
+        } else if (Metadata.isDeleting(pod)) {
           kubelet.remove(pod);
         }
       });
-      assertEquals("BackoffLimitExceeded", Conditions.find(job, "Failed").orElseThrow().path("reason").asText());
+      assertEquals("BackoffLimitExceeded", States.condition(job, "Failed").orElseThrow().path("reason").asText());
       assertEquals(2, job.path("status").path("failed").asInt());
     }
   }
@@ -176,7 +176,7 @@ final class JobControllerTest {
       if (isFinished(job)) {
         return job;
       }
-      pods(client).stream().filter(pod -> !PodPhase.isEnded(pod)).forEach(kubelet);
+      pods(client).stream().filter(pod -> !States.isEnded(pod)).forEach(kubelet);
     }
     throw new AssertionError("not finished: " + client.get(ResourceTypes.JOBS, KEY).path("status"));
   }
@@ -225,15 +225,15 @@ final class JobControllerTest {
   private void act(ApiClient client, TestKubelet kubelet, RandomGenerator random, Map<String, ObjectNode> seen,
       int parallelism) {
     var pods = pods(client);
-    long active = pods.stream().filter(Pods::isActive).count();
+    long active = pods.stream().filter(States::isActive).count();
     assertTrue(active <= parallelism, () -> active + " pods at a time");
     for (var pod : pods) {
       seen.put(Metadata.uid(pod), pod);
-      if (Pods.isDeleting(pod)) {
+      if (Metadata.isDeleting(pod)) {
         // Whoever deleted it, it has not succeeded: the kubelet stops it.
         kubelet.end(pod, 137);
         kubelet.remove(pod);
-      } else if (!PodPhase.isEnded(pod)) {
+      } else if (!States.isEnded(pod)) {
         move(client, kubelet, random, pod);
       }
     }

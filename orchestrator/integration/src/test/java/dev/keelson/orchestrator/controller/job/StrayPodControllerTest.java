@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ final class StrayPodControllerTest {
     var pod = Yaml.object("""
         {metadata: {name: '%s', namespace: 'default', finalizers: ['%s']},
          spec: {containers: [{name: 'c', image: 'i'}]}}""".formatted(name, JobPod.FINALIZER));
-    Metadata.of(pod).putArray("ownerReferences").add(OwnerReferences.controlledBy(job));
+    Metadata.of(pod).putArray("ownerReferences").add(OwnerReferences.controlledBy(Job.of(job)).json());
     client.create(ResourceTypes.PODS, "default", pod);
   }
 

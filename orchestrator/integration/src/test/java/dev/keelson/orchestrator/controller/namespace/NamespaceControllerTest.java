@@ -11,10 +11,10 @@ import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.discovery.Discovery;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.live.TestKinds;
 import dev.keelson.orchestrator.live.Undeletable;
 import dev.keelson.orchestrator.object.Metadata;
@@ -83,7 +83,7 @@ class NamespaceControllerTest {
       client.delete(ResourceTypes.NAMESPACES, KEY, Deletion.background());
       var eventually = new Eventually(api, ResourceTypes.NAMESPACES);
       eventually.that(() -> "no pass has ended",
-          () -> Conditions.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceContentRemaining"));
+          () -> States.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceContentRemaining"));
       var pod = new ObjectKey("shop", "held");
       assertTrue(Metadata.isDeleting(client.get(ResourceTypes.PODS, pod)));
       assertTrue(client.find(ResourceTypes.CONFIG_MAPS, new ObjectKey("shop", "c")).isPresent());
@@ -105,7 +105,7 @@ class NamespaceControllerTest {
       client.delete(ResourceTypes.NAMESPACES, KEY, Deletion.background());
       new Eventually(api, ResourceTypes.NAMESPACES, ResourceTypes.SECRETS).that(() -> "others are left", () ->
           client.list(ResourceTypes.SECRETS, Selection.of("shop")).items().size() == 1
-              && Conditions.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceDeletionContentFailure"));
+              && States.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceDeletionContentFailure"));
     }
   }
 
@@ -136,11 +136,11 @@ class NamespaceControllerTest {
       api.run("namespace-controller", 1, context -> new NamespaceController(context, Duration.ZERO));
       client.delete(ResourceTypes.NAMESPACES, KEY, Deletion.background());
       var eventually = new Eventually(api, ResourceTypes.NAMESPACES, ResourceTypes.CONFIG_MAPS);
-      eventually.that(() -> "never told", () -> Conditions.find(client.get(ResourceTypes.NAMESPACES, KEY),
+      eventually.that(() -> "never told", () -> States.condition(client.get(ResourceTypes.NAMESPACES, KEY),
           "NamespaceFinalizersRemaining").filter(condition -> condition.path("message").asText().equals(
               "Some content in the namespace has finalizers remaining: example.com/hold in 1 resource instances"))
           .isPresent());
-      assertTrue(Conditions.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceContentRemaining"));
+      assertTrue(States.isTrue(client.get(ResourceTypes.NAMESPACES, KEY), "NamespaceContentRemaining"));
       assertEquals(Reason.FORBIDDEN, assertThrows(Refusal.class, () -> client.create(ResourceTypes.SECRETS, "shop",
           Yaml.object("metadata: {name: late, namespace: shop}"))).reason());
       client.patch(ResourceTypes.CONFIG_MAPS, new ObjectKey("shop", "held"),

@@ -15,12 +15,13 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Rounds;
-import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Times;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -92,7 +93,7 @@ class NodeControllersTest {
   }
 
   private String taints(ObjectKey node) {
-    return Taint.all(client.get(ResourceTypes.NODES, node)).stream()
+    return client.get(Node.TYPE, node).spec().taints().stream()
         .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect())
         .collect(Collectors.joining(" "));
   }
@@ -126,10 +127,10 @@ class NodeControllersTest {
     assertEquals("", taints(SICK), "the taint of a new node goes when it is ready");
 
     pass(lifecycle, 51);
-    assertEquals("NodeStatusUnknown", Conditions.find(client.get(ResourceTypes.NODES, SICK), "Ready").orElseThrow()
+    assertEquals("NodeStatusUnknown", States.condition(client.get(ResourceTypes.NODES, SICK), "Ready").orElseThrow()
         .path("reason").asText());
     assertEquals("unreachable:NoSchedule unreachable:NoExecute", taints(SICK));
-    assertTrue(!Conditions.isTrue(client.get(ResourceTypes.PODS, POD), "Ready"));
+    assertTrue(!States.isTrue(client.get(ResourceTypes.PODS, POD), "Ready"));
 
     receive(ResourceTypes.NODES, ResourceTypes.PODS);
     assertInstanceOf(Outcome.CheckAgainAfter.class, eviction.reconcile(POD));
@@ -138,7 +139,7 @@ class NodeControllersTest {
     var leaving = client.get(ResourceTypes.PODS, POD);
     assertTrue(Metadata.isDeleting(leaving));
     assertEquals("DeletionByTaintManager",
-        Conditions.find(leaving, "DisruptionTarget").orElseThrow().path("reason").asText());
+        States.condition(leaving, "DisruptionTarget").orElseThrow().path("reason").asText());
   }
 
   @Test
@@ -220,7 +221,7 @@ class NodeControllersTest {
     var key = ObjectKey.of("n");
     var first = new ClusterNetwork(ClusterNetwork.Mode.WIREGUARD, true, false, false);
     new NodeAddressesController(context, "10.244.0.0/16", "", first).reconcile(key);
-    assertEquals(first, ClusterNetwork.of(client.get(ResourceTypes.NODES, key)));
+    assertEquals(first, ClusterNetwork.of(client.get(Node.TYPE, key)));
     receive(ResourceTypes.NODES);
     var second = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true, true);
     new NodeNetworkController(context, second).reconcile(key);

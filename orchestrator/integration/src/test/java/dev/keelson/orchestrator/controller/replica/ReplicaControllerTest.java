@@ -12,13 +12,14 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Changes;
 import dev.keelson.orchestrator.live.EagerKubelet;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,7 +89,7 @@ final class ReplicaControllerTest {
     client.patch(ResourceTypes.PODS, ObjectKey.of(stray), Patch.merge(patch));
     changes.await("a new one", () -> pods.inNamespace("default").size() == 3 && available() == 2);
     var released = client.get(ResourceTypes.PODS, ObjectKey.of(stray));
-    assertEquals("", OwnerReferences.controllerUid(released));
+    assertEquals("", OwnerReferences.controllerUid(Pod.of(released)));
   }
 
   @Test
@@ -125,7 +126,7 @@ final class ReplicaControllerTest {
     int most = 12;
     client.create(ResourceTypes.REPLICA_SETS, "default", set(6));
     changes.always(api.informers(), ResourceTypes.PODS, () -> {
-      var active = pods.inNamespace("default").stream().filter(Pods::isActive).count();
+      var active = pods.inNamespace("default").stream().filter(States::isActive).count();
       return active > most ? active + " pods" : "";
     });
     int wanted = 6;
@@ -179,7 +180,7 @@ final class ReplicaControllerTest {
   }
 
   private long active() {
-    return pods.inNamespace("default").stream().filter(Pods::isActive).count();
+    return pods.inNamespace("default").stream().filter(States::isActive).count();
   }
 
   private static ObjectNode set(int replicas) {

@@ -11,15 +11,15 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.live.TestKubelet;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.pod.PodPhase;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ final class StatefulSetControllerTest {
 
   private static boolean isSettled(ObjectNode set) {
     var status = set.path("status");
-    int replicas = new StatefulSet(set).replicas();
+    int replicas = StatefulSets.replicas(StatefulSet.of(set));
     return status.path("observedGeneration").asLong() == Metadata.generation(set)
         && status.path("replicas").asInt() == replicas
         && status.path("readyReplicas").asInt() == replicas
@@ -84,11 +84,11 @@ final class StatefulSetControllerTest {
 
   private static void serve(TestKubelet kubelet, List<ObjectNode> pods) {
     for (var pod : pods) {
-      if (Pods.isDeleting(pod)) {
+      if (Metadata.isDeleting(pod)) {
         kubelet.remove(pod);
-      } else if (Pods.nodeName(pod).isEmpty()) {
+      } else if (pod.at("/spec/nodeName").asText().isEmpty()) {
         kubelet.bind(pod);
-      } else if (!Pods.isReady(pod)) {
+      } else if (!States.isReady(pod)) {
         kubelet.run(pod);
       }
     }
@@ -97,7 +97,7 @@ final class StatefulSetControllerTest {
   /** All before the last one are ready, and none is missing. */
   private static void assertInOrder(List<ObjectNode> pods) {
     var ready = new HashMap<Integer, Boolean>();
-    pods.forEach(pod -> ready.put(SetPod.ordinal("web", Metadata.name(pod)).orElseThrow(), Pods.isReady(pod)));
+    pods.forEach(pod -> ready.put(SetPod.ordinal("web", Metadata.name(pod)).orElseThrow(), States.isReady(pod)));
     for (int ordinal = 0; ordinal < ready.size() - 1; ordinal++) {
       assertEquals(true, ready.get(ordinal), "pods " + ready);
     }
@@ -163,7 +163,7 @@ final class StatefulSetControllerTest {
       pods(client).forEach(pod -> delete(client, pod));
       var eventually = new Eventually(api, ResourceTypes.PODS, ResourceTypes.EVENTS);
       eventually.that(() -> "nobody says why there is no pod", () -> {
-        pods(client).stream().filter(Pods::isDeleting).forEach(kubelet::remove);
+        pods(client).stream().filter(Metadata::isDeleting).forEach(kubelet::remove);
         return client.list(ResourceTypes.EVENTS, Selection.of("default")).items().stream().anyMatch(event ->
             event.path("message").asText().endsWith("failed error: pvc data-web-0 is being deleted"));
       });
@@ -193,10 +193,10 @@ final class StatefulSetControllerTest {
       // The status may still be that from before the last step: only a new template shows that all has been seen.
       patch(client, "{spec: {template: {spec: {containers: [{name: 'c', image: 'last'}]}}}}");
       var set = settle(client, pods -> {
-        pods.stream().filter(PodPhase::isEnded).forEach(kubelet::remove);
+        pods.stream().filter(States::isEnded).forEach(kubelet::remove);
         serve(kubelet, pods);
       });
-      int replicas = new StatefulSet(set).replicas();
+      int replicas = StatefulSets.replicas(StatefulSet.of(set));
       assertEquals(IntStream.range(0, replicas).mapToObj(ordinal -> "web-" + ordinal).toList(),
           pods(client).stream().map(Metadata::name).sorted().toList());
     }

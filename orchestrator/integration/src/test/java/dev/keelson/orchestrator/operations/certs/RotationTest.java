@@ -25,6 +25,7 @@ import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.pki.TokenKeyRotation;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,7 +145,7 @@ final class RotationTest {
   private void nodeFollows(String name) {
     var patch = JsonNodeFactory.instance.objectNode();
     patch.withObject("/metadata/annotations")
-        .put(NODES.usedAnnotation(), NODES.wanted(api.admin().get(ResourceTypes.NODES, ObjectKey.of(name))));
+        .put(NODES.usedAnnotation(), NODES.wanted(api.admin().get(Node.TYPE, ObjectKey.of(name))));
     api.admin().patch(ResourceTypes.NODES, ObjectKey.of(name), Patch.merge(patch));
   }
 

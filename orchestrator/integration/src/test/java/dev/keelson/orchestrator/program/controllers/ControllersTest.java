@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -1,9 +1,6 @@
 package dev.keelson.orchestrator.client.account;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -11,6 +8,8 @@ import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
+import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -161,43 +160,35 @@ public final class AccountTransport implements Transport, AutoCloseable {
   }
 
   private Credentials request(Instant now) {
-    ObjectNode request = JsonNodeFactory.instance.objectNode()
-        .put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
-    request.putObject("spec").put("expirationSeconds", TOKEN_SECONDS);
+    var request = TokenRequest.create();
+    request.editSpec().setExpirationSeconds(TOKEN_SECONDS);
     var answer = token(request);
     // Not until when it lasts: this machine's clock may be days ahead, and each request would ask for another token.
-    var lifetime = Duration.ofSeconds(answer.path("spec").path("expirationSeconds").asLong(TOKEN_SECONDS));
+    var lifetime = Duration.ofSeconds(answer.spec().expirationSeconds().orElse(TOKEN_SECONDS));
     try {
-      var ring = ServerRing.read(
-          kubeconfigs, learned, account.program(), answer.path("status").path("token").asText());
+      var ring = ServerRing.read(kubeconfigs, learned, account.program(), answer.status().token());
       return new Credentials(ring, ring::close, now.plus(lifetime.multipliedBy(4).dividedBy(5)), now.plus(lifetime));
     } catch (IOException unreadable) {
       throw new Unreachable(String.valueOf(unreadable.getMessage()), unreadable);
     }
   }
 
-  private ObjectNode token(ObjectNode request) {
+  private TokenRequest token(TokenRequest request) {
     try {
-      return program.post(ResourceTypes.SERVICE_ACCOUNTS, account.key(), "token", request);
+      return program.post(ServiceAccount.TYPE, account.key(), "token", request, TokenRequest.TYPE);
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.NOT_FOUND || !account.created()) {
         throw refusal;
       }
       create();
-      return program.post(ResourceTypes.SERVICE_ACCOUNTS, account.key(), "token", request);
+      return program.post(ServiceAccount.TYPE, account.key(), "token", request, TokenRequest.TYPE);
     }
   }
 
   private void create() {
-    var object = JsonNodeFactory.instance.objectNode();
-    object.putObject("metadata").put("name", account.key().name()).put("namespace", account.key().namespace());
-    try {
-      program.create(ResourceTypes.SERVICE_ACCOUNTS, account.key().namespace(), object);
-    } catch (Refusal refusal) {
-      if (refusal.reason() != Reason.ALREADY_EXISTS) {
-        throw refusal;
-      }
-    }
+    var object = ServiceAccount.empty();
+    object.editMetadata().setName(account.key().name()).setNamespace(account.key().namespace());
+    program.createIfAbsent(ServiceAccount.TYPE, account.key().namespace(), object);
   }
 
   @Override

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,11 +30,7 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
 
   /** Whether an object of a manifest is left out if its kind is not served. */
   public static boolean isOptional(JsonNode object) {
-    return annotation(object, OPTIONAL).equals("true");
-  }
-
-  private static String annotation(JsonNode object, String name) {
-    return object.at("/metadata/annotations").path(name).asText();
+    return ApiObject.of(object).annotation(OPTIONAL).equals("true");
   }
 
   public Optional<ObjectNode> find(Location location) {
@@ -42,7 +38,7 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
   }
 
   public boolean owns(JsonNode object) {
-    return object.at("/metadata/labels").path(label).asText().equals(value);
+    return ApiObject.of(object).label(label).equals(value);
   }
 
   /**
@@ -54,13 +50,13 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
   public ObjectNode apply(Location location, ObjectNode object, Optional<ObjectNode> existing) {
     boolean isOwn = existing.map(this::owns).orElse(true);
     var body = object.deepCopy();
-    var metadata = Metadata.of(body).remove(SET_BY_SERVER);
-    metadata.remove("namespace");
+    var metadata = ApiObject.of(body).editMetadata().removeNamespace();
+    metadata.tree().remove(SET_BY_SERVER);
     if (!location.id().namespace().isEmpty()) {
-      metadata.put("namespace", location.id().namespace());
+      metadata.setNamespace(location.id().namespace());
     }
     if (isOwn) {
-      metadata.withObjectProperty("labels").put(label, value);
+      metadata.editLabels().put(label, value);
     }
     return client.patch(location.type(), location.key(), new Patch("application/apply-patch+yaml", body, "",
         "fieldManager=" + fieldManager + "&fieldValidation=Strict&force=" + isOwn));
@@ -76,7 +72,7 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
     if (object.isEmpty()) {
       return Pruned.ABSENT;
     }
-    var choice = annotation(object.get(), PRUNE);
+    var choice = ApiObject.of(object.get()).annotation(PRUNE);
     if (!owns(object.get()) || (choice.isEmpty() ? id.holdsData() : !choice.equals("true"))) {
       return Pruned.KEPT;
     }
@@ -88,8 +84,8 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
 
   /** Deletes exactly this object, and not a later one with its name. */
   public void delete(Location location, ObjectNode object, Deletion deletion) {
-    if (!Metadata.isDeleting(object)) {
-      client.deleteIfThere(location.type(), location.key(), deletion.ifUid(Metadata.uid(object)));
+    if (!ApiObject.of(object).isDeleting()) {
+      client.deleteIfThere(location.type(), location.key(), deletion.ifUid(ApiObject.of(object).uid()));
     }
   }
 }

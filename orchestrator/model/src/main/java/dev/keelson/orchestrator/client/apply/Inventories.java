@@ -1,18 +1,14 @@
 package dev.keelson.orchestrator.client.apply;
 
-import static dev.keelson.orchestrator.client.ResourceTypes.SECRETS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.object.Metadata;
-import java.util.Base64;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -35,39 +31,36 @@ public record Inventories(ApiClient client, String category) {
   }
 
   public List<Inventory> list() {
-    return client.list(SECRETS, selection()).items().stream().map(Inventories::decode).toList();
+    return client.list(Secret.TYPE, selection()).stream().map(Inventories::decode).toList();
   }
 
   public Optional<Inventory> find(String name) {
-    return client.find(SECRETS, new ObjectKey(NAMESPACE, name)).map(Inventories::decode);
+    return client.find(Secret.TYPE, new ObjectKey(NAMESPACE, name)).map(Inventories::decode);
   }
 
   public void write(Inventory inventory) {
-    var secret = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Secret");
-    Metadata.of(secret).put("name", inventory.name()).put("namespace", NAMESPACE)
-        .putObject("labels").put(LABEL, category);
+    var secret = Secret.create();
+    secret.editMetadata().setName(inventory.name()).setNamespace(NAMESPACE).editLabels().put(LABEL, category);
     var fields = new HashMap<>(inventory.fields());
     fields.put(OBJECTS, inventory.objects().entrySet().stream()
         .map(entry -> entry.getValue() + " " + entry.getKey().text() + "\n").sorted().collect(joining()));
-    var data = secret.putObject("data");
-    fields.forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
-    client.patch(SECRETS, ObjectKey.of(secret),
-        new Patch("application/apply-patch+yaml", secret, "", "fieldManager=keelson-inventory&force=true"));
+    fields.forEach((key, value) -> secret.editData().put(key, value.getBytes(UTF_8)));
+    client.patch(Secret.TYPE, ObjectKey.of(secret),
+        new Patch("application/apply-patch+yaml", secret.json(), "", "fieldManager=keelson-inventory&force=true"));
   }
 
   public void delete(String name) {
-    client.deleteIfThere(SECRETS, new ObjectKey(NAMESPACE, name), Deletion.usual());
+    client.deleteIfThere(Secret.TYPE, new ObjectKey(NAMESPACE, name), Deletion.usual());
   }
 
   /** A damaged line is skipped, so its object is not pruned. */
-  private static Inventory decode(ObjectNode secret) {
+  private static Inventory decode(Secret secret) {
     var fields = new HashMap<String, String>();
-    secret.path("data").forEachEntry(
-        (key, value) -> fields.put(key, new String(Base64.getDecoder().decode(value.asText("")), UTF_8)));
+    secret.data().forEach((key, value) -> fields.put(key, new String(value, UTF_8)));
     var objects = new HashMap<ObjectId, String>();
     fields.getOrDefault(OBJECTS, "").lines().map(line -> line.split(" ", 2)).filter(parts -> parts.length == 2)
         .forEach(parts -> ObjectId.parse(parts[1]).ifPresent(id -> objects.put(id, parts[0])));
     fields.remove(OBJECTS);
-    return new Inventory(Metadata.name(secret), objects, fields);
+    return new Inventory(secret.name(), objects, fields);
   }
 }

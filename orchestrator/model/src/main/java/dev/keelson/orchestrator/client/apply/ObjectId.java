@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,11 +13,11 @@ import java.util.Optional;
  */
 public record ObjectId(String group, String kind, String namespace, String name) {
   /** With the namespace as it is written; {@link ServedKinds} corrects it for the scope of the kind. */
-  public static ObjectId of(JsonNode object) {
-    var kind = object.path("kind").asText();
-    var group = object.path("apiVersion").asText().replaceFirst("/?[^/]*$", "");
-    return new ObjectId(group.equals("extensions") ? successor(kind) : group, kind, Metadata.namespace(object),
-        Metadata.name(object));
+  public static ObjectId of(JsonNode tree) {
+    var object = ApiObject.of(tree);
+    var kind = object.kind();
+    var group = object.apiVersion().replaceFirst("/?[^/]*$", "");
+    return new ObjectId(group.equals("extensions") ? successor(kind) : group, kind, object.namespace(), object.name());
   }
 
   /** The group {@code extensions} has other names for the same objects, so a move from it must not prune them. */

@@ -6,6 +6,9 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.meta.v1.APIGroup;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,25 +27,25 @@ public final class ServedKinds {
 
   /** For an object of a manifest. Without a namespace, a namespaced object is in {@code default}. */
   public Optional<Location> locate(JsonNode object) {
-    return locate(object.path("apiVersion").asText(), ObjectId.of(object));
+    return locate(ApiObject.of(object).apiVersion(), ObjectId.of(object));
   }
 
   /** In any version that is served. */
   public Optional<Location> locate(ObjectId id) {
-    return id.group().isEmpty() ? locate("v1", id) : read("/apis/" + id.group()).path("versions").valueStream()
-        .flatMap(version -> locate(version.path("groupVersion").asText(), id).stream()).findFirst();
+    return id.group().isEmpty() ? locate("v1", id) : APIGroup.of(read("/apis/" + id.group())).versions().stream()
+        .flatMap(version -> locate(version.groupVersion(), id).stream()).findFirst();
   }
 
   public Optional<Location> locate(String apiVersion, ObjectId id) {
     int slash = apiVersion.indexOf('/');
-    for (var resource : read((slash < 0 ? "/api/" : "/apis/") + apiVersion).path("resources")) {
-      var plural = resource.path("name").asText();
-      if (resource.path("kind").asText().equals(id.kind()) && !plural.contains("/")) {
+    for (var resource : APIResourceList.of(read((slash < 0 ? "/api/" : "/apis/") + apiVersion)).resources()) {
+      var plural = resource.name();
+      if (resource.kind().equals(id.kind()) && !plural.contains("/")) {
         var type = new ResourceType(
             apiVersion.substring(0, Math.max(slash, 0)), apiVersion.substring(slash + 1), plural, id.kind());
         var namespace = id.namespace().isEmpty() ? "default" : id.namespace();
         return Optional.of(new Location(type,
-            new ObjectId(id.group(), id.kind(), resource.path("namespaced").asBoolean() ? namespace : "", id.name())));
+            new ObjectId(id.group(), id.kind(), resource.namespaced() ? namespace : "", id.name())));
       }
     }
     return Optional.empty();

@@ -1,10 +1,13 @@
 package dev.keelson.orchestrator.client.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.meta.v1.APIGroup;
+import dev.keelson.orchestrator.types.meta.v1.APIGroupList;
+import dev.keelson.orchestrator.types.meta.v1.APIResource;
+import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,8 +38,8 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
   public static Discovery read(ApiClient client) {
     var reader = new Reader(client);
     reader.read("/api/v1", "", "v1");
-    for (var group : client.read("/apis").path("groups")) {
-      var name = group.path("name").asText();
+    for (var group : APIGroupList.of(client.read("/apis")).groups()) {
+      var name = group.name();
       if (!name.equals(ALIASES)) {
         versions(group).forEach(version -> reader.read("/apis/" + name + "/" + version, name, version));
       }
@@ -45,10 +48,10 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
   }
 
   /** The preferred one first. */
-  private static Set<String> versions(JsonNode group) {
+  private static Set<String> versions(APIGroup group) {
     var versions = new LinkedHashSet<String>();
-    versions.add(group.path("preferredVersion").path("version").asText());
-    group.path("versions").forEach(version -> versions.add(version.path("version").asText()));
+    versions.add(group.preferredVersion().version());
+    group.versions().forEach(version -> versions.add(version.version()));
     return versions;
   }
 
@@ -69,7 +72,7 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
 
     private void read(String path, String group, String version) {
       try {
-        client.read(path).path("resources").forEach(resource -> add(resource, group, version));
+        APIResourceList.of(client.read(path)).resources().forEach(resource -> add(resource, group, version));
       } catch (Refusal refusal) {
         problems.put(group + "/" + version, refusal.text());
       } catch (Unreachable unreachable) {
@@ -77,17 +80,16 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
       }
     }
 
-    private void add(JsonNode resource, String group, String version) {
-      var plural = resource.path("name").asText();
+    private void add(APIResource resource, String group, String version) {
+      var plural = resource.name();
       if (plural.contains("/") || !known.add(group + "/" + plural)) {
         return;
       }
-      var verbs = new TreeSet<String>();
-      resource.path("verbs").forEach(verb -> verbs.add(verb.asText()));
-      var aliases = new TreeSet<>(Set.of(resource.path("singularName").asText(plural)));
-      resource.path("shortNames").forEach(name -> aliases.add(name.asText()));
-      var type = new ResourceType(group, version, plural, resource.path("kind").asText());
-      resources.add(new ServedResource(type, resource.path("namespaced").asBoolean(), verbs, aliases));
+      var verbs = new TreeSet<>(resource.verbs());
+      var aliases = new TreeSet<>(resource.shortNames());
+      aliases.add(resource.hasSingularName() ? resource.singularName() : plural);
+      var type = new ResourceType(group, version, plural, resource.kind());
+      resources.add(new ServedResource(type, resource.namespaced(), verbs, aliases));
     }
   }
 }

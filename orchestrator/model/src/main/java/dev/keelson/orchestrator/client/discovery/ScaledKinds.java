@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.client.discovery;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,9 +50,9 @@ public final class ScaledKinds {
    *
    * @throws Refusal 404 when there is no such object, or its kind has none
    */
-  public ObjectNode scale(ResourceType type, ObjectKey key) {
+  public Scale read(ResourceType type, ObjectKey key) {
     try {
-      return client.read(type.path(key) + "/scale");
+      return Scale.of(client.read(type.path(key) + "/scale"));
     } catch (Refusal refusal) {
       if (refusal.isOfUnknownResource()) {
         // The next call reads it again, possibly in another version.

@@ -1,16 +1,12 @@
 package dev.keelson.orchestrator.client.election;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.client.informer.Informer;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,7 +49,7 @@ public final class Election implements AutoCloseable {
   private Instant renewed = Instant.MIN;
   private String seenVersion = "";
   private Instant seen = Instant.MIN;
-  private Optional<ObjectNode> own = Optional.empty(); // the lease as this candidate has written it last
+  private Optional<Lease> own = Optional.empty(); // the lease as this candidate has written it last
 
   private Election(ApiClient client, Candidate candidate, InstantSource clock, Supplier<AutoCloseable> work,
       BooleanSupplier afterRenewal) {
@@ -104,7 +100,7 @@ public final class Election implements AutoCloseable {
   private void run() {
     var selection = new Selection(key.namespace(), "", "metadata.name=" + key.name());
     var stopListening = takeover.listen(news::release);
-    try (var watch = Informer.start(client, ResourceTypes.LEASES, selection, new Random(identity.hashCode()))) {
+    try (var watch = TypedInformer.start(client, Lease.TYPE, selection, new Random(identity.hashCode()))) {
       watch.listen((_, lease) -> {
         if (lease.filter(changed -> holder(changed).equals(identity)).isEmpty()) {
           news.release();
@@ -183,7 +179,7 @@ public final class Election implements AutoCloseable {
   /** Whether the lease is ours now. */
   private boolean hold() {
     try {
-      var found = client.find(ResourceTypes.LEASES, key);
+      var found = client.find(Lease.TYPE, key);
       if (found.isEmpty()) {
         return leading.isPresent() ? create() : takeover.acquire(this::create);
       }
@@ -204,7 +200,7 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  private boolean succeed(ObjectNode lease, String holder) {
+  private boolean succeed(Lease lease, String holder) {
     if (takeover.isDue(lease, holder, clock.instant())) {
       LOG.info("Taking lease {} before it expires: the server of its holder {} has stopped responding", key, holder);
     } else if (!ends(lease)) {
@@ -219,21 +215,21 @@ public final class Election implements AutoCloseable {
   }
 
   /** While renewals arrive through the watch, a standby need not poll. */
-  private Duration untilOverdue(ObjectNode lease) {
+  private Duration untilOverdue(Lease lease) {
     var patience = Collections.min(List.of(terms.renewal().plus(terms.retry()), leaseTime(lease)));
     var left = Duration.between(clock.instant(), seen.plus(patience));
     return isWatching && left.compareTo(terms.retry()) > 0 ? left : terms.retry();
   }
 
-  private static String holder(ObjectNode lease) {
-    return lease.path("spec").path("holderIdentity").asText("");
+  private static String holder(Lease lease) {
+    return lease.spec().holderIdentity().orElse("");
   }
 
   /**
    * Whether the leader's time is over. When that is near it is waited for, instead of looking again a retry later; a
    * leader that renews meanwhile stays, since the lease is then not the one that is written over.
    */
-  private boolean ends(ObjectNode lease) {
+  private boolean ends(Lease lease) {
     var end = seen.plus(leaseTime(lease));
     var left = Duration.between(clock.instant(), end);
     if (left.isPositive() && left.compareTo(terms.retry()) < 0) {
@@ -242,29 +238,33 @@ public final class Election implements AutoCloseable {
     return !Thread.currentThread().isInterrupted() && !clock.instant().isBefore(end);
   }
 
-  private void observe(ObjectNode lease) {
-    var version = Metadata.resourceVersion(lease);
+  private void observe(Lease lease) {
+    var version = lease.metadata().resourceVersion();
     if (!version.equals(seenVersion)) {
       seenVersion = version;
       seen = clock.instant();
     }
   }
 
-  private Duration leaseTime(ObjectNode lease) {
-    return Duration.ofSeconds(lease.path("spec").path("leaseDurationSeconds").asLong(terms.lease().toSeconds()));
+  private Duration leaseTime(Lease lease) {
+    return Duration.ofSeconds(lease.spec().leaseDurationSeconds().orElse(leaseSeconds(terms)));
   }
 
-  private boolean write(ObjectNode lease, boolean isNew) {
-    var spec = lease.withObjectProperty("spec");
-    var now = Times.micros(clock.instant());
+  private static int leaseSeconds(ElectionTimes times) {
+    return Math.toIntExact(times.lease().toSeconds());
+  }
+
+  private boolean write(Lease lease, boolean isNew) {
+    var spec = lease.editSpec();
+    var now = clock.instant();
     if (isNew) {
-      spec.put("acquireTime", now).put("leaseTransitions", spec.path("leaseTransitions").asInt(0) + 1);
+      spec.setAcquireTime(now).setLeaseTransitions(spec.leaseTransitions().orElse(0) + 1);
     }
     var times = takeover.times(terms);
-    spec.put("holderIdentity", identity).put("leaseDurationSeconds", times.lease().toSeconds()).put("renewTime", now);
+    spec.setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(times)).setRenewTime(now);
     takeover.annotate(lease, identity);
     try {
-      var written = client.update(ResourceTypes.LEASES, lease);
+      var written = client.update(Lease.TYPE, lease);
       observe(written);
       own = Optional.of(written);
       granted = times;
@@ -276,14 +276,14 @@ public final class Election implements AutoCloseable {
   }
 
   private boolean create() {
-    var lease = JsonNodeFactory.instance.objectNode();
-    lease.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
-    var now = Times.micros(clock.instant());
-    lease.putObject("spec").put("holderIdentity", identity).put("leaseDurationSeconds", terms.lease().toSeconds())
-        .put("acquireTime", now).put("renewTime", now).put("leaseTransitions", 0);
+    var lease = Lease.empty();
+    lease.editMetadata().setName(key.name()).setNamespace(key.namespace());
+    var now = clock.instant();
+    lease.editSpec().setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(terms))
+        .setAcquireTime(now).setRenewTime(now).setLeaseTransitions(0);
     takeover.annotate(lease, identity);
     try {
-      observe(client.create(ResourceTypes.LEASES, key.namespace(), lease));
+      observe(client.create(Lease.TYPE, key.namespace(), lease));
       granted = terms;
       return true;
     } catch (Refusal lost) {
@@ -308,10 +308,10 @@ public final class Election implements AutoCloseable {
 
   private void giveBack() {
     try {
-      var lease = client.get(ResourceTypes.LEASES, key);
+      var lease = client.get(Lease.TYPE, key);
       if (holder(lease).equals(identity)) {
-        lease.withObjectProperty("spec").put("holderIdentity", "").put("leaseDurationSeconds", 1);
-        client.update(ResourceTypes.LEASES, lease);
+        lease.editSpec().setHolderIdentity("").setLeaseDurationSeconds(1);
+        client.update(Lease.TYPE, lease);
       }
     } catch (Refusal | Unreachable left) {
       LOG.debug("Failed to release lease {}; it will expire", key);

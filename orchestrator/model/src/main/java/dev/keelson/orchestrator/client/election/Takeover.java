@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.client.election;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -66,14 +65,13 @@ public final class Takeover {
         usual.lease().multipliedBy(SLOWER_ALONE), usual.renewDeadline().multipliedBy(SLOWER_ALONE), usual.retry());
   }
 
-  void annotate(ObjectNode lease, String identity) {
-    servers.ifPresent(each ->
-        Metadata.of(lease).withObjectProperty("annotations").put(ANNOTATION, each.self() + "/" + identity));
+  void annotate(Lease lease, String identity) {
+    servers.ifPresent(each -> lease.editMetadata().editAnnotations().put(ANNOTATION, each.self() + "/" + identity));
   }
 
   /** Whether another holder's Lease may be taken now. */
-  boolean isDue(ObjectNode lease, String holder, Instant now) {
-    var parts = lease.path("metadata").path("annotations").path(ANNOTATION).asText("").split("/", 2);
+  boolean isDue(Lease lease, String holder, Instant now) {
+    var parts = lease.annotation(ANNOTATION).split("/", 2);
     if (servers.isEmpty() || parts.length != 2 || !parts[1].equals(holder)) {
       return false;
     }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.event;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
 
 /** Records events about objects. Never blocks, never fails. */
 @FunctionalInterface
@@ -15,6 +16,10 @@ public interface EventRecorder {
    */
   void record(ObjectNode about, EventType type, String reason, String message);
 
+  default void record(ApiObject about, EventType type, String reason, String message) {
+    record(about.tree(), type, reason, message);
+  }
+
   /**
    * Records an event about a part of an object. Implementations that do not distinguish parts record it about the
    * object.
@@ -23,5 +28,9 @@ public interface EventRecorder {
    */
   default void recordPart(ObjectNode about, String fieldPath, EventType type, String reason, String message) {
     record(about, type, reason, message);
+  }
+
+  default void recordPart(ApiObject about, String fieldPath, EventType type, String reason, String message) {
+    recordPart(about.tree(), fieldPath, type, reason, message);
   }
 }

@@ -1,18 +1,16 @@
 package dev.keelson.orchestrator.client.event;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.Correlator.Verdict;
 import dev.keelson.orchestrator.client.event.Correlator.Written;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Times;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Event;
 import java.time.InstantSource;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -53,7 +51,7 @@ public final class EventWriter implements AutoCloseable {
 
       @Override
       public void recordPart(ObjectNode about, String fieldPath, EventType type, String reason, String message) {
-        offer(source, new ObjectEvent(ObjectEvent.Subject.of(about), fieldPath, type, reason, message,
+        offer(source, new ObjectEvent(ObjectEvent.Subject.of(ApiObject.of(about)), fieldPath, type, reason, message,
             clock.instant()));
       }
     };
@@ -94,16 +92,15 @@ public final class EventWriter implements AutoCloseable {
   }
 
   private void create(EventSource source, ObjectEvent event, Verdict.Create create) {
-    var created = client.create(ResourceTypes.EVENTS, event.namespace(), event.event(source, create.message()));
-    correlator.written(create.same(), new Written(Metadata.name(created), 1));
+    var created = client.create(Event.TYPE, event.namespace(), event.event(source, create.message()));
+    correlator.written(create.same(), new Written(created.name(), 1));
   }
 
   private void count(EventSource source, ObjectEvent event, Verdict.Count count) {
-    var body = JsonNodeFactory.instance.objectNode().put("count", count.written().count())
-        .put("message", count.message()).put("lastTimestamp", Times.seconds(event.at()));
+    var body = Event.empty().setCount(count.written().count())
+        .setMessage(count.message()).setLastTimestamp(event.at());
     try {
-      client.patch(ResourceTypes.EVENTS, new ObjectKey(event.namespace(), count.written().name()),
-          Patch.strategic(body));
+      client.patch(Event.TYPE, new ObjectKey(event.namespace(), count.written().name()), Patch.strategic(body));
       correlator.written(count.same(), count.written());
     } catch (Refusal refused) {
       if (refused.reason() != Reason.NOT_FOUND) {

@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.client.event;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 
@@ -18,9 +17,9 @@ record ObjectEvent(Subject about, String part, EventType type, String reason, St
   /** The object, as an ObjectReference names it. */
   record Subject(
       String apiVersion, String kind, String namespace, String name, String uid, String resourceVersion) {
-    static Subject of(ObjectNode object) {
-      return new Subject(object.path("apiVersion").asText(""), object.path("kind").asText(""),
-          Metadata.namespace(object), Metadata.name(object), Metadata.uid(object), Metadata.resourceVersion(object));
+    static Subject of(ApiObject object) {
+      return new Subject(object.apiVersion(), object.kind(), object.namespace(), object.name(), object.uid(),
+          object.metadata().resourceVersion());
     }
 
     /** Later versions of it are the same object. */
@@ -34,24 +33,23 @@ record ObjectEvent(Subject about, String part, EventType type, String reason, St
   }
 
   /** The Event to create; its name has the moment in it, as upstream's has. */
-  ObjectNode event(EventSource source, String text) {
+  Event event(EventSource source, String text) {
     var time = Times.seconds(at);
-    var event = JsonNodeFactory.instance.objectNode();
+    var event = Event.empty();
     long nanos = at.getEpochSecond() * 1_000_000_000L + at.getNano();
-    event.putObject("metadata")
-        .put("name", about.name() + "." + Long.toHexString(nanos)).put("namespace", namespace());
-    var object = event.putObject("involvedObject").put("kind", about.kind()).put("namespace", about.namespace())
-        .put("name", about.name()).put("uid", about.uid()).put("apiVersion", about.apiVersion())
-        .put("resourceVersion", about.resourceVersion());
+    event.editMetadata().setName(about.name() + "." + Long.toHexString(nanos)).setNamespace(namespace());
+    var object = event.editInvolvedObject().setKind(about.kind()).setNamespace(about.namespace())
+        .setName(about.name()).setUid(about.uid()).setApiVersion(about.apiVersion())
+        .setResourceVersion(about.resourceVersion());
     if (!part.isEmpty()) {
-      object.put("fieldPath", part);
+      object.setFieldPath(part);
     }
-    event.put("reason", reason).put("message", text);
-    var from = event.putObject("source").put("component", source.component());
+    event.setReason(reason).setMessage(text);
+    var from = event.editSource().setComponent(source.component());
     if (!source.host().isEmpty()) {
-      from.put("host", source.host());
+      from.setHost(source.host());
     }
-    return event.put("firstTimestamp", time).put("lastTimestamp", time).put("count", 1).put("type", type.text())
-        .put("reportingComponent", source.component()).put("reportingInstance", source.host());
+    return event.setFirstTimestampText(time).setLastTimestampText(time).setCount(1).setType(type.text())
+        .setReportingComponent(source.component()).setReportingInstance(source.host());
   }
 }

@@ -1,13 +1,17 @@
 package dev.keelson.orchestrator.client.https;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.PemText;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.Typography;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.Keys;
+import dev.keelson.orchestrator.types.clientcmd.v1.AuthInfo;
+import dev.keelson.orchestrator.types.clientcmd.v1.Cluster;
+import dev.keelson.orchestrator.types.clientcmd.v1.Config;
+import dev.keelson.orchestrator.types.clientcmd.v1.Context;
+import dev.keelson.orchestrator.view.KeyedList;
+import dev.keelson.orchestrator.view.View;
 import dev.keelson.serving.http.tls.KeyStores;
 import dev.keelson.serving.http.tls.KnownAuthorities;
 import java.io.IOException;
@@ -44,7 +48,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    */
   public static Kubeconfig read(Path file) throws IOException {
     var config = Contents.of(file);
-    return read(config, config.current("user"));
+    return read(config, config.user());
   }
 
   /**
@@ -53,7 +57,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    * @throws IOException that names the file and what is missing in it
    */
   public static Kubeconfig read(Path file, String token) throws IOException {
-    return read(Contents.of(file), JsonNodeFactory.instance.objectNode().put("token", token));
+    return read(Contents.of(file), AuthInfo.empty().setToken(token));
   }
 
   /**
@@ -63,13 +67,13 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    */
   public static List<X509Certificate> authorities(Path file) throws IOException {
     var config = Contents.of(file);
-    return config.certificates(config.current("cluster"), "certificate-authority");
+    return config.authorities(config.cluster());
   }
 
   /** The namespace of the current context, or else {@code default}. */
   public static String namespace(Path file) throws IOException {
     var config = Contents.of(file);
-    var namespace = config.named("context", config.root(), "current-context").path("namespace").asText("");
+    var namespace = config.context().namespace();
     return namespace.isEmpty() ? "default" : namespace;
   }
 
@@ -81,15 +85,15 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
    */
   public static Kubeconfig readWebhook(Path file) throws IOException {
     var config = Contents.of(file);
-    var cluster = config.current("cluster");
-    var user = config.hasUser() ? config.current("user") : JsonNodeFactory.instance.objectNode();
-    var server = cluster.path("server").asText("");
+    var cluster = config.cluster();
+    var user = config.context().user().isEmpty() ? AuthInfo.ABSENT : config.user();
+    var server = cluster.server();
     if (!server.matches("https?://[^\\s/@?#]+([/?]\\S*)?")) {
       throw config.error("server", "the cluster's server must be an https:// or http:// URL without a user name");
     }
-    for (var key : List.of("insecure-skip-tls-verify", "tls-server-name", "proxy-url", "exec", "auth-provider",
-        "username")) {
-      var value = cluster.has(key) ? cluster.path(key) : user.path(key);
+    for (var key : List.of(Cluster.INSECURE_SKIP_TLS_VERIFY_FIELD, Cluster.TLS_SERVER_NAME_FIELD,
+        Cluster.PROXY_URL_FIELD, AuthInfo.EXEC_FIELD, AuthInfo.AUTH_PROVIDER_FIELD, AuthInfo.USERNAME_FIELD)) {
+      var value = (cluster.json().has(key) ? cluster : user).json().path(key);
       if (value.isObject() || !List.of("", "false").contains(value.asText(""))) {
         throw config.error(key, key + " is not supported for webhooks: verify the server with certificate-authority,"
             + " and authenticate with a client certificate or a token");
@@ -98,19 +102,19 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     return new Kubeconfig(server, tls(config, cluster, user), token(config, user));
   }
 
-  private static Kubeconfig read(Contents config, JsonNode user) throws IOException {
-    var cluster = config.current("cluster");
-    var server = cluster.path("server").asText("").replaceFirst("/$", "");
+  private static Kubeconfig read(Contents config, AuthInfo user) throws IOException {
+    var cluster = config.cluster();
+    var server = cluster.server().replaceFirst("/$", "");
     if (!server.startsWith("https://") || server.chars().anyMatch(each -> Typography.isBlank((char) each))) {
       throw config.error("server", "the cluster's server must be an https:// URL, not \"" + server + "\"");
     }
     return new Kubeconfig(server, tls(config, cluster, user), token(config, user));
   }
 
-  private static Optional<String> token(Contents config, JsonNode user) throws IOException {
-    var path = user.path("tokenFile").asText("");
+  private static Optional<String> token(Contents config, AuthInfo user) throws IOException {
+    var path = user.tokenFile();
     if (path.isEmpty()) {
-      var token = user.hasNonNull("token") ? Typography.strip(user.get("token").asText()) : "";
+      var token = Typography.strip(user.token());
       if (!isHeaderValue(token)) {
         throw config.error("token", INVALID_TOKEN);
       }
@@ -128,13 +132,14 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     return token.chars().allMatch(each -> each >= ' ' && each <= '~');
   }
 
-  private static SSLContext tls(Contents config, JsonNode cluster, JsonNode user) throws IOException {
-    var authorities = config.certificates(cluster, "certificate-authority");
-    var chain = config.certificates(user, "client-certificate");
+  private static SSLContext tls(Contents config, Cluster cluster, AuthInfo user) throws IOException {
+    var authorities = config.authorities(cluster);
+    var chain = config.certificates("client-certificate", user.clientCertificate(), user.clientCertificateDataText());
     try {
       var context = SSLContext.getInstance("TLS");
       var keys = chain.isEmpty() ? new KeyManager[0] : KeyStores.presenting(Keys.parsePrivate(
-          config.pem(user, "client-key").orElseThrow(() -> config.error("client-certificate(-data)?",
+          config.pem("client-key", user.clientKey(), user.clientKeyDataText()).orElseThrow(() -> config.error(
+              "client-certificate(-data)?",
               "a user with a client certificate needs client-key or client-key-data"))), chain);
       context.init(keys, new TrustManager[] {KnownAuthorities.orSystem(authorities)}, null);
       return context;
@@ -143,47 +148,46 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
     }
   }
 
-  private record Contents(Path path, TextFile source, JsonNode root) {
+  private record Contents(Path path, TextFile source, Config root) {
     static Contents of(Path path) throws IOException {
       var file = SettingsFile.read(path);
-      return new Contents(path, file.source(), file.object());
+      return new Contents(path, file.source(), Config.of(file.object()));
     }
 
-    /** The cluster or the user of the current context. */
-    JsonNode current(String part) throws IOException {
-      return named(part, named("context", root, "current-context"), part);
+    Context context() throws IOException {
+      return named(root.contexts(), root.currentContext(), "current-context", "contexts").context();
     }
 
-    boolean hasUser() throws IOException {
-      return !named("context", root, "current-context").path("user").asText("").isEmpty();
+    Cluster cluster() throws IOException {
+      return named(root.clusters(), context().cluster(), "cluster", "clusters").cluster();
     }
 
-    /** The entry of a list whose name is the value of {@code key}. */
-    private JsonNode named(String part, JsonNode referrer, String key) throws IOException {
-      var name = referrer.path(key).asText("");
-      for (var each : root.path(part + "s")) {
-        if (each.path("name").asText("").equals(name)) {
-          return each.path(part);
-        }
-      }
-      throw name.isEmpty()
-          ? error(key, "\"" + key + "\" is not set")
-          : error(key, "no entry named \"" + name + "\" in " + part + "s");
+    AuthInfo user() throws IOException {
+      return named(root.users(), context().user(), "user", "users").user();
+    }
+
+    /** An error names the {@code key} whose value is the name, and the {@code list}. */
+    private <T extends View> T named(KeyedList<T> entries, String name, String key, String list) throws IOException {
+      return entries.find(name).orElseThrow(() ->
+          error(key, name.isEmpty() ? "\"" + key + "\" is not set" : "no entry named \"" + name + "\" in " + list));
+    }
+
+    List<X509Certificate> authorities(Cluster cluster) throws IOException {
+      return certificates(
+          "certificate-authority", cluster.certificateAuthority(), cluster.certificateAuthorityDataText());
     }
 
     /** None if the setting is absent. */
-    List<X509Certificate> certificates(JsonNode part, String name) throws IOException {
-      var pem = pem(part, name);
+    List<X509Certificate> certificates(String name, String file, String data) throws IOException {
+      var pem = pem(name, file, data);
       return pem.isEmpty() ? List.of() : Certificates.parse(pem.get());
     }
 
     /** From the kubeconfig itself or from a file that it refers to. */
-    Optional<PemText> pem(JsonNode part, String name) throws IOException {
+    Optional<PemText> pem(String name, String file, String data) throws IOException {
       var key = name + "-data";
-      var data = part.path(key).asText("");
       if (data.isEmpty()) {
-        var other = part.path(name).asText("");
-        return other.isEmpty() ? Optional.empty() : Optional.of(PemText.read(path.resolveSibling(other)));
+        return file.isEmpty() ? Optional.empty() : Optional.of(PemText.read(path.resolveSibling(file)));
       }
       try {
         var bytes = Base64.getDecoder().decode(data.replaceAll("\\s", ""));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.UUID;
 
 /** An object in an index. Of most, nobody here knows more than who they are, and that takes a tenth of a tree. */
@@ -35,7 +35,7 @@ sealed interface Held {
 
     /** Of what is there; the rest is lost. */
     static Named of(ObjectKey key, ObjectNode object) {
-      var uid = uid(Metadata.uid(object));
+      var uid = uid(ApiObject.of(object).uid());
       return new Named(object.path("apiVersion"), object.path("kind"), key, uid.getMostSignificantBits(),
           uid.getLeastSignificantBits(), object.path("metadata").path("resourceVersion").asLong());
     }
@@ -53,11 +53,11 @@ sealed interface Held {
       var object = JsonNodeFactory.instance.objectNode();
       object.set("apiVersion", apiVersion);
       object.set("kind", kind);
-      var metadata = object.putObject("metadata").put("name", key.name());
+      var metadata = ApiObject.of(object).editMetadata().setName(key.name());
       if (!key.namespace().isEmpty()) {
-        metadata.put("namespace", key.namespace());
+        metadata.setNamespace(key.namespace());
       }
-      metadata.put("uid", new UUID(uidHigh, uidLow).toString()).put("resourceVersion", String.valueOf(version));
+      metadata.setUid(new UUID(uidHigh, uidLow).toString()).setResourceVersion(String.valueOf(version));
       return object;
     }
   }

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.view.ListView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +32,7 @@ final class IndexedObjects implements Indexer {
       var before = Optional.ofNullable(byKey.put(key, held)).map(Held::object);
       before.filter(old -> !isLinkedAlike(old, object)).ifPresent(old -> unlink(key, old));
       byNamespace.computeIfAbsent(key.namespace(), _ -> new HashMap<>()).put(key, held);
-      references(object).forEach(owner -> byOwner.computeIfAbsent(uid(owner), _ -> new HashMap<>()).put(key, held));
+      references(object).forEach(owner -> byOwner.computeIfAbsent(owner.uid(), _ -> new HashMap<>()).put(key, held));
       var node = node(object);
       if (!node.isEmpty()) {
         byNode.computeIfAbsent(node, _ -> new HashMap<>()).put(key, held);
@@ -56,11 +59,11 @@ final class IndexedObjects implements Indexer {
   }
 
   private static boolean isLinkedAlike(ObjectNode one, ObjectNode other) {
-    return references(one).equals(references(other)) && node(one).equals(node(other));
+    return references(one).json().equals(references(other).json()) && node(one).equals(node(other));
   }
 
   private void unlink(ObjectKey key, ObjectNode old) {
-    references(old).forEach(owner -> take(byOwner, uid(owner), key));
+    references(old).forEach(owner -> take(byOwner, owner.uid(), key));
     take(byNode, node(old), key);
   }
 
@@ -101,10 +104,10 @@ final class IndexedObjects implements Indexer {
     boolean controls = false;
     for (var object : owned) {
       var references = references(object);
-      if (!references.equals(last)) { // the pods of a template usually share one instance
-        last = references;
-        controls = references.valueStream()
-            .anyMatch(owner -> owner.path("controller").asBoolean() && uid(owner).equals(ownerUid));
+      if (!references.json().equals(last)) { // the pods of a template usually share one instance
+        last = references.json();
+        controls = references.stream()
+            .anyMatch(owner -> owner.controller().orElse(false) && owner.uid().equals(ownerUid));
       }
       if (controls) {
         controlled.add(object);
@@ -149,7 +152,8 @@ final class IndexedObjects implements Indexer {
 
   /** Namespaces are few. */
   private static ObjectKey key(ObjectNode object) {
-    return new ObjectKey(Metadata.namespace(object).intern(), Metadata.name(object));
+    var metadata = ApiObject.of(object).metadata();
+    return new ObjectKey(metadata.namespace().intern(), metadata.name());
   }
 
   private static void take(Map<String, Map<ObjectKey, Held>> index, String value, ObjectKey key) {
@@ -160,14 +164,10 @@ final class IndexedObjects implements Indexer {
   }
 
   private static String node(ObjectNode object) {
-    return object.path("spec").path("nodeName").asText("");
+    return Pod.of(object).spec().nodeName();
   }
 
-  private static JsonNode references(ObjectNode object) {
-    return object.path("metadata").path("ownerReferences");
-  }
-
-  private static String uid(JsonNode owner) {
-    return owner.path("uid").asText("");
+  private static ListView<OwnerReference> references(ObjectNode object) {
+    return ApiObject.of(object).metadata().ownerReferences();
   }
 }

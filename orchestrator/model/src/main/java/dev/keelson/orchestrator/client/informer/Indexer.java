@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,12 +24,12 @@ public interface Indexer {
 
   /** Those that name the owner of this uid, in charge or not. Without an index, a walk over all. */
   default List<ObjectNode> ownedBy(String ownerUid) {
-    return all().stream().filter(object -> object.path("metadata").path("ownerReferences").valueStream()
-        .anyMatch(owner -> owner.path("uid").asText("").equals(ownerUid))).toList();
+    return all().stream().filter(object -> ApiObject.of(object).metadata().ownerReferences().stream()
+        .anyMatch(owner -> owner.uid().equals(ownerUid))).toList();
   }
 
   /** Those whose {@code spec.nodeName} is this: the pods of a node. Without an index, a walk over all. */
   default List<ObjectNode> onNode(String node) {
-    return all().stream().filter(object -> object.path("spec").path("nodeName").asText("").equals(node)).toList();
+    return all().stream().filter(object -> Pod.of(object).spec().nodeName().equals(node)).toList();
   }
 }

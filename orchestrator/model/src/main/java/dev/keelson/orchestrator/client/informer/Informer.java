@@ -9,9 +9,9 @@ import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.time.Duration;
@@ -211,13 +211,13 @@ public final class Informer implements AutoCloseable {
       case DELETED -> remove(ObjectKey.of(change.object()));
       case BOOKMARK -> { }
     }
-    version = Metadata.resourceVersion(change.object());
+    version = ApiObject.of(change.object()).metadata().resourceVersion();
     pause = PAUSE_MIN;
   }
 
   /** The object itself if possible: in a server's process, it is then the same instance as in the watch cache. */
   private ObjectNode trimmed(ObjectNode object) {
-    if (keptWhole.test(object) && !object.path("metadata").has("managedFields")) {
+    if (keptWhole.test(object) && !ApiObject.of(object).metadata().hasManagedFields()) {
       return FrozenTrees.freeze(object);
     }
     var own = object.deepCopy();
@@ -233,14 +233,15 @@ public final class Informer implements AutoCloseable {
 
   /** Nobody here reads who wrote which field, and that is often half of an object. */
   private void trim(ObjectNode object) {
-    Metadata.of(object).remove("managedFields");
+    ApiObject.of(object).editMetadata().removeManagedFields();
     trimming.accept(object);
   }
 
   /** Another object under a known name, after a gap, is no change of the old one: that has gone. */
   private void put(ObjectNode object) {
     var key = ObjectKey.of(object);
-    objects.get(key).filter(old -> !Metadata.uid(old).equals(Metadata.uid(object))).ifPresent(_ -> remove(key));
+    var uid = ApiObject.of(object).uid();
+    objects.get(key).filter(old -> !ApiObject.of(old).uid().equals(uid)).ifPresent(_ -> remove(key));
     notifying.lock();
     try {
       publish(objects.put(object), Optional.of(object));

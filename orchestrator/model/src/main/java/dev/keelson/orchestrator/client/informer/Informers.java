@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.client.informer;
 
 import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,11 +29,19 @@ public final class Informers implements AutoCloseable {
     return pool.of(this, type).indexer();
   }
 
+  public <T extends ApiObject> Lister<T> of(ObjectType<T> type) {
+    return new Lister<>(type, of(ResourceType.of(type)));
+  }
+
   /** Calls the listener for all existing objects, and for every change until this is closed. */
   public void listen(ResourceType type, Listener listener) {
     var informer = pool.of(this, type);
     var silencer = informer.listen(listener);
     used.computeIfAbsent(informer, _ -> new CopyOnWriteArrayList<>()).add(silencer);
+  }
+
+  public <T extends ApiObject> void listen(ObjectType<T> type, ObjectListener<T> listener) {
+    listen(ResourceType.of(type), Listener.of(type, listener));
   }
 
   /** Forgets what is known of a resource, and tells no listener of it any more. */

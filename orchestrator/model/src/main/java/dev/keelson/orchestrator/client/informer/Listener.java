@@ -1,11 +1,19 @@
 package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Is notified of changes, one at a time and in order. It must return quickly, because others wait. */
 @FunctionalInterface
 public interface Listener {
+  static <T extends ApiObject> Listener of(ObjectType<T> type, ObjectListener<T> listener) {
+    Function<ObjectNode, T> view = type::view;
+    return (before, after) -> listener.changed(before.map(view), after.map(view));
+  }
+
   /**
    * An object has changed.
    *

@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.RootCertificates;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,7 +47,7 @@ final class Trimming implements Consumer<ObjectNode> {
   @Override
   public void accept(ObjectNode object) {
     if (isDefinition) {
-      object.path("spec").path("versions").forEach(version -> ((ObjectNode) version).remove("schema"));
+      CustomResourceDefinition.of(object).spec().versions().forEach(CustomResourceDefinitionVersion::removeSchema);
     } else if (!isRead(object)) {
       outline(object);
     }
@@ -56,10 +60,10 @@ final class Trimming implements Consumer<ObjectNode> {
 
   private boolean isRead(ObjectNode object) {
     if (type.equals(ResourceTypes.CONFIG_MAPS)) {
-      return MAPS.contains(Metadata.name(object));
+      return MAPS.contains(ConfigMap.of(object).name());
     }
     return type.equals(ResourceTypes.SECRETS)
-        ? SECRETS.contains(object.path("type").asText())
+        ? SECRETS.contains(Secret.of(object).type())
         : ResourceTypes.ALL.contains(type);
   }
 
@@ -67,6 +71,6 @@ final class Trimming implements Consumer<ObjectNode> {
     object.retain(List.of("metadata"));
     object.set("apiVersion", apiVersion);
     object.set("kind", kind);
-    Metadata.of(object).retain(IDENTITY);
+    ApiObject.of(object).editMetadata().tree().retain(IDENTITY);
   }
 }

@@ -6,6 +6,9 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.https.ServerAddress;
 import dev.keelson.orchestrator.pki.DetachedSignature;
 import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.types.clientcmd.v1.Cluster;
+import dev.keelson.orchestrator.types.clientcmd.v1.Config;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.value.HumanDuration;
 import dev.keelson.serving.http.tls.AnyCertificate;
 import java.io.IOException;
@@ -26,7 +29,6 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -209,9 +211,9 @@ public final class ClusterDiscovery {
           + ": check that it is the API server's URL, and that \"keelson status\" there reports a healthy cluster");
     }
     try {
-      var data = new ObjectMapper().readTree(answer.body()).path("data");
-      var kubeconfig = data.path("kubeconfig").asText("");
-      var signature = data.path(JoinTokens.signatureField(ticket.token().id())).asText("");
+      var data = ConfigMap.of(new ObjectMapper().readTree(answer.body())).data();
+      var kubeconfig = data.getOrZero("kubeconfig");
+      var signature = data.getOrZero(JoinTokens.signatureField(ticket.token().id()));
       if (signature.isEmpty()) {
         throw unknownToken(server);
       }
@@ -220,9 +222,9 @@ public final class ClusterDiscovery {
             + " is not the cluster that issued it: copy the whole token again, or run \"" + command()
             + "\" on a server");
       }
-      var pem = new YAMLMapper().readTree(kubeconfig).path("clusters").path(0).path("cluster")
-          .path("certificate-authority-data").asText("");
-      return NodeCredentials.chain(Base64.getDecoder().decode(pem), server + PATH);
+      var clusters = Config.of(new YAMLMapper().readTree(kubeconfig)).clusters();
+      var cluster = clusters.isEmpty() ? Cluster.ABSENT : clusters.getFirst().cluster();
+      return NodeCredentials.chain(cluster.certificateAuthorityData(), server + PATH);
     } catch (IOException | IllegalArgumentException unreadable) {
       throw new Failure(Kind.PERMANENT, server + " does not answer like a Kubernetes API server with a valid"
           + " cluster-info: check the address and port (default: 6443)");

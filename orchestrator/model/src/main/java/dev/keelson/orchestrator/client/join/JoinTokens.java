@@ -1,27 +1,32 @@
 package dev.keelson.orchestrator.client.join;
 
-import static dev.keelson.orchestrator.client.ResourceTypes.CLUSTER_ROLE_BINDINGS;
-
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.DetachedSignature;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.clientcmd.v1.Config;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedCluster;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Role;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Creates bootstrap tokens, and what nodes need to join with them: the signed information about the cluster, and
@@ -34,11 +39,7 @@ public final class JoinTokens {
   private static final String GROUP = "system:bootstrappers:keelson:nodes";
   private static final String TYPE = "bootstrap.kubernetes.io/token";
   private static final String FOR_NODES = "for nodes that join";
-  private static final String RBAC = "rbac.authorization.k8s.io";
   private static final String CSR_ROLES = "system:certificates.k8s.io:certificatesigningrequests:";
-  private static final ResourceType ROLES = new ResourceType(RBAC, "v1", "roles", "Role");
-  private static final ResourceType ROLE_BINDINGS = new ResourceType(RBAC, "v1", "rolebindings", "RoleBinding");
-  private static final ResourceType CLUSTER_ROLES = new ResourceType(RBAC, "v1", "clusterroles", "ClusterRole");
   private static final ObjectKey INFO = new ObjectKey("kube-public", "cluster-info");
 
   private final ApiClient client;
@@ -65,7 +66,7 @@ public final class JoinTokens {
    * @param lifetime zero for unlimited
    */
   public void register(JoinToken token, Duration lifetime) throws IOException {
-    make(ResourceTypes.SECRETS, "kube-system", secret(token, lifetime));
+    make(Secret.TYPE, "kube-system", secret(token, lifetime));
     admit();
     introduce();
     sign(token);
@@ -73,8 +74,7 @@ public final class JoinTokens {
 
   /** Whether {@code cluster-info} is signed with the token of that id, which is the last step of its registration. */
   public static boolean isRegistered(ApiClient client, String id) {
-    return client.find(ResourceTypes.CONFIG_MAPS, INFO).filter(info -> info.path("data").has(signatureField(id)))
-        .isPresent();
+    return client.find(ConfigMap.TYPE, INFO).filter(info -> info.data().containsKey(signatureField(id))).isPresent();
   }
 
   static String signatureField(String id) {
@@ -83,27 +83,28 @@ public final class JoinTokens {
 
   /** Invalidates the token with that id. */
   public void revoke(String id) {
-    client.deleteIfThere(ResourceTypes.SECRETS, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
+    client.deleteIfThere(Secret.TYPE, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
   }
 
   /** Publishes the present CAs in {@code cluster-info}, if that exists, after the former ones were replaced. */
   public void replaceAuthorities() throws IOException {
     var kubeconfig = kubeconfig();
-    var info = client.find(ResourceTypes.CONFIG_MAPS, INFO)
-        .filter(there -> !there.at("/data/kubeconfig").asText().equals(kubeconfig));
+    var info = client.find(ConfigMap.TYPE, INFO)
+        .filter(there -> !there.data().getOrZero("kubeconfig").equals(kubeconfig));
     if (info.isEmpty()) {
       return;
     }
     // With the signatures: a machine that finds an outdated one gives up, because it looks like a wrong token.
-    var patch = JsonNodeFactory.instance.objectNode();
-    var data = patch.putObject("data").put("kubeconfig", kubeconfig);
+    var patch = ConfigMap.empty();
+    var data = patch.editData();
+    data.put("kubeconfig", kubeconfig);
     for (var secret : secrets()) {
       var id = value(secret, "token-id");
-      if (info.get().path("data").has(signatureField(id))) {
+      if (info.get().data().containsKey(signatureField(id))) {
         data.put(signatureField(id), DetachedSignature.of(kubeconfig, id, value(secret, "token-secret")));
       }
     }
-    client.patch(ResourceTypes.CONFIG_MAPS, INFO, Patch.merge(patch));
+    client.patch(ConfigMap.TYPE, INFO, Patch.merge(patch));
   }
 
   /** Invalidates the node tokens that {@link #register} has made, and returns their number. */
@@ -114,34 +115,34 @@ public final class JoinTokens {
     return ids.size();
   }
 
-  private List<ObjectNode> secrets() {
-    return client.list(ResourceTypes.SECRETS, new Selection("kube-system", "", "type=" + TYPE)).items();
+  private List<Secret> secrets() {
+    return client.list(Secret.TYPE, new Selection("kube-system", "", "type=" + TYPE));
   }
 
-  private static String value(ObjectNode secret, String key) {
-    return new String(Base64.getDecoder().decode(secret.path("data").path(key).asText("")), StandardCharsets.UTF_8);
+  private static String value(Secret secret, String key) {
+    return new String(secret.data().getOrZero(key), StandardCharsets.UTF_8);
   }
 
   /** Permits nodes to get a path that is no resource, with a role and a binding of that name. */
   public void letNodesRead(String name, String path) {
-    var role = named(name);
-    var rule = role.putArray("rules").addObject();
-    rule.putArray("nonResourceURLs").add(path);
-    rule.putArray("verbs").add("get");
-    make(CLUSTER_ROLES, "", role);
-    make(CLUSTER_ROLE_BINDINGS, "", binding(name, "ClusterRole", name, "Group", "system:nodes"));
+    make(ClusterRole.TYPE, "",
+        ClusterRole.empty().setMetadata(named(name)).setRules(List.of(Permissions.paths("get", path))));
+    bind(name, name, "system:nodes");
   }
 
   private static String secretName(String id) {
     return "bootstrap-token-" + id;
   }
 
-  private ObjectNode secret(JoinToken token, Duration lifetime) {
-    var secret = named(secretName(token.id())).put("type", TYPE);
-    var data = secret.putObject("stringData").put("token-id", token.id()).put("token-secret", token.secret())
-        .put("usage-bootstrap-authentication", "true").put("usage-bootstrap-signing", "true")
-        .put("auth-extra-groups", GROUP)
-        .put("description", token.isForServers() ? "for servers and nodes that join" : FOR_NODES);
+  private Secret secret(JoinToken token, Duration lifetime) {
+    var secret = Secret.empty().setMetadata(named(secretName(token.id()))).setType(TYPE);
+    var data = secret.editStringData();
+    data.put("token-id", token.id());
+    data.put("token-secret", token.secret());
+    data.put("usage-bootstrap-authentication", "true");
+    data.put("usage-bootstrap-signing", "true");
+    data.put("auth-extra-groups", GROUP);
+    data.put("description", token.isForServers() ? "for servers and nodes that join" : FOR_NODES);
     if (!lifetime.isZero()) {
       data.put("expiration", Times.seconds(clock.instant().plus(lifetime)));
     }
@@ -150,98 +151,67 @@ public final class JoinTokens {
 
   /** Publishes the information for joining machines. */
   private void introduce() throws IOException {
-    var role = named("keelson:cluster-info");
-    var rule = role.putArray("rules").addObject();
-    rule.putArray("apiGroups").add("");
-    rule.putArray("resources").add("configmaps");
-    rule.putArray("resourceNames").add(INFO.name());
-    rule.putArray("verbs").add("get");
-    make(ROLES, INFO.namespace(), role);
-    make(ROLE_BINDINGS, INFO.namespace(),
-        binding("keelson:cluster-info", "Role", "keelson:cluster-info", "User", "system:anonymous"));
-
-    var info = named(INFO.name());
-    info.putObject("data").put("kubeconfig", kubeconfig());
-    make(ResourceTypes.CONFIG_MAPS, INFO.namespace(), info);
+    var role = "keelson:cluster-info";
+    make(Role.TYPE, INFO.namespace(),
+        Role.empty().setMetadata(named(role)).setRules(List.of(Permissions.toGet("configmaps", INFO.name()))));
+    make(RoleBinding.TYPE, INFO.namespace(), RoleBinding.empty().setMetadata(named(role))
+        .setRoleRef(Permissions.roleRef(Role.TYPE, role))
+        .setSubjects(List.of(Permissions.subject("User", "system:anonymous"))));
+    make(ConfigMap.TYPE, INFO.namespace(),
+        ConfigMap.empty().setMetadata(named(INFO.name())).setData(Map.of("kubeconfig", kubeconfig())));
   }
 
   private String kubeconfig() throws IOException {
-    var kubeconfig = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Config");
-    kubeconfig.putArray("clusters").addObject().put("name", "").putObject("cluster").put("server", server).put(
-        "certificate-authority-data",
-        Base64.getEncoder().encodeToString(Certificates.pem(authorities).getBytes(StandardCharsets.US_ASCII)));
-    return new YAMLMapper().writeValueAsString(kubeconfig);
+    var cluster = NamedCluster.empty().setName("");
+    cluster.editCluster().setServer(server)
+        .setCertificateAuthorityData(Certificates.pem(authorities).getBytes(StandardCharsets.US_ASCII));
+    var kubeconfig = Config.empty().setApiVersion("v1").setKind("Config").setClusters(List.of(cluster));
+    return new YAMLMapper().writeValueAsString(kubeconfig.json());
   }
 
   /** A controller does the same, but none runs for some seconds after a start or the loss of a server. */
   private void sign(JoinToken token) {
-    var data = client.get(ResourceTypes.CONFIG_MAPS, INFO).path("data");
+    var data = client.get(ConfigMap.TYPE, INFO).data();
     var field = signatureField(token.id());
-    var signature = DetachedSignature.of(data.path("kubeconfig").asText(), token.id(), token.secret());
-    if (!signature.equals(data.path(field).asText())) {
-      putInfo(field, signature);
+    var signature = DetachedSignature.of(data.getOrZero("kubeconfig"), token.id(), token.secret());
+    if (!signature.equals(data.getOrZero(field))) {
+      client.patch(ConfigMap.TYPE, INFO, Patch.merge(ConfigMap.empty().setData(Map.of(field, signature))));
     }
   }
 
-  private void putInfo(String field, String value) {
-    var patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("data").put(field, value);
-    client.patch(ResourceTypes.CONFIG_MAPS, INFO, Patch.merge(patch));
-  }
-
   private void admit() {
-    make(CLUSTER_ROLE_BINDINGS, "",
-        binding("keelson:nodes-ask", "ClusterRole", "system:node-bootstrapper", "Group", GROUP));
-    make(CLUSTER_ROLE_BINDINGS, "",
-        binding("keelson:nodes-join", "ClusterRole", CSR_ROLES + "nodeclient", "Group", GROUP));
-    make(CLUSTER_ROLE_BINDINGS, "",
-        binding("keelson:nodes-renew", "ClusterRole", CSR_ROLES + "selfnodeclient", "Group", "system:nodes"));
-    make(CLUSTER_ROLES, "", joiningRole());
-    make(CLUSTER_ROLE_BINDINGS, "", binding("keelson:joining", "ClusterRole", "keelson:joining", "Group", GROUP));
+    bind("keelson:nodes-ask", "system:node-bootstrapper", GROUP);
+    bind("keelson:nodes-join", CSR_ROLES + "nodeclient", GROUP);
+    bind("keelson:nodes-renew", CSR_ROLES + "selfnodeclient", "system:nodes");
+    make(ClusterRole.TYPE, "", joiningRole());
+    bind("keelson:joining", "keelson:joining", GROUP);
   }
 
   /**
    * To see whether a node's name is taken, the servers' addresses, and the cluster's settings. The routes for servers
    * check the token.
    */
-  private static ObjectNode joiningRole() {
-    var role = named("keelson:joining");
-    var rules = role.putArray("rules");
-    var nodes = rules.addObject();
-    nodes.putArray("apiGroups").add("");
-    nodes.putArray("resources").add("nodes");
-    nodes.putArray("verbs").add("get");
-    var servers = rules.addObject();
-    servers.putArray("apiGroups").add("");
-    servers.putArray("resources").add("endpoints");
-    servers.putArray("resourceNames").add("kubernetes");
-    servers.putArray("verbs").add("get");
-    var settings = rules.addObject();
-    settings.putArray("nonResourceURLs").add(DiscoveredCluster.SETTINGS_PATH);
-    settings.putArray("verbs").add("get");
-    var join = rules.addObject();
-    join.putArray("nonResourceURLs").add(JoinSession.CHALLENGE_PATH).add(JoinSession.CHECK_PATH)
-        .add(JoinSession.MEMBER_PATH);
-    join.putArray("verbs").add("post");
-    return role;
+  private static ClusterRole joiningRole() {
+    return ClusterRole.empty().setMetadata(named("keelson:joining")).setRules(List.of(
+        Permissions.toGet("nodes"),
+        Permissions.toGet("endpoints", "kubernetes"),
+        Permissions.paths("get", DiscoveredCluster.SETTINGS_PATH),
+        Permissions.paths("post", JoinSession.CHALLENGE_PATH, JoinSession.CHECK_PATH, JoinSession.MEMBER_PATH)));
   }
 
-  private static ObjectNode binding(String name, String roleKind, String role, String kind, String subject) {
-    var binding = named(name);
-    binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", roleKind).put("name", role);
-    binding.putArray("subjects").addObject().put("apiGroup", RBAC).put("kind", kind).put("name", subject);
-    return binding;
+  private void bind(String name, String clusterRole, String group) {
+    make(ClusterRoleBinding.TYPE, "", ClusterRoleBinding.empty().setMetadata(named(name))
+        .setRoleRef(Permissions.roleRef(ClusterRole.TYPE, clusterRole))
+        .setSubjects(List.of(Permissions.subject("Group", group))));
   }
 
-  private static ObjectNode named(String name) {
-    var object = JsonNodeFactory.instance.objectNode();
-    object.putObject("metadata").put("name", name);
-    return object;
+  private static ObjectMeta named(String name) {
+    return ObjectMeta.empty().setName(name);
   }
 
   /** Unless it is there: then it may have been changed on purpose. */
-  private void make(ResourceType type, String namespace, ObjectNode object) {
-    if (client.find(type, new ObjectKey(namespace, object.path("metadata").path("name").asText())).isEmpty()) {
+  private <T extends ApiObject> void make(ObjectType<T> type, String namespace, T object) {
+    if (client.find(type, new ObjectKey(namespace, object.name())).isEmpty()) {
       client.createIfAbsent(type, namespace, object);
     }
   }

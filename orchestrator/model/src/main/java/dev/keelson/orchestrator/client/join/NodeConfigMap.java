@@ -1,56 +1,49 @@
 package dev.keelson.orchestrator.client.join;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import java.util.Map;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.rbac.v1.Role;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.view.MapView;
+import java.util.List;
 
 /** A ConfigMap in kube-system that administrators write and all nodes can read. */
 public record NodeConfigMap(ApiClient client, String name) {
   private static final String NAMESPACE = "kube-system";
-  private static final String RBAC = "rbac.authorization.k8s.io";
 
   /** Creates it and the nodes' permission, unless they exist. */
   public void create() {
-    var role = named();
-    var rule = role.putArray("rules").addObject();
-    Map.of("apiGroups", "", "resources", "configmaps", "resourceNames", name, "verbs", "get")
-        .forEach((field, value) -> rule.putArray(field).add(value));
-    client.createIfAbsent(new ResourceType(RBAC, "v1", "roles", "Role"), NAMESPACE, role);
-    var binding = named();
-    binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", "Role").put("name", name);
-    binding.putArray("subjects").addObject().put("apiGroup", RBAC).put("kind", "Group").put("name", "system:nodes");
-    client.createIfAbsent(new ResourceType(RBAC, "v1", "rolebindings", "RoleBinding"), NAMESPACE, binding);
-    client.createIfAbsent(ResourceTypes.CONFIG_MAPS, NAMESPACE, named());
+    client.createIfAbsent(Role.TYPE, NAMESPACE,
+        Role.empty().setMetadata(metadata()).setRules(List.of(Permissions.toGet("configmaps", name))));
+    client.createIfAbsent(RoleBinding.TYPE, NAMESPACE, RoleBinding.empty().setMetadata(metadata())
+        .setRoleRef(Permissions.roleRef(Role.TYPE, name))
+        .setSubjects(List.of(Permissions.subject("Group", "system:nodes"))));
+    client.createIfAbsent(ConfigMap.TYPE, NAMESPACE, ConfigMap.empty().setMetadata(metadata()));
   }
 
   /** Applies a merge patch. */
-  public void patch(ObjectNode patch) {
-    client.patch(ResourceTypes.CONFIG_MAPS, new ObjectKey(NAMESPACE, name), Patch.merge(patch));
+  public void patch(ConfigMap patch) {
+    client.patch(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name), Patch.merge(patch));
   }
 
-  /** Has no fields before the ConfigMap is created. */
-  public JsonNode data() {
+  /** Empty before the ConfigMap is created. */
+  public MapView<String> entries() {
     try {
-      return client.get(ResourceTypes.CONFIG_MAPS, new ObjectKey(NAMESPACE, name)).path("data");
+      return client.get(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name)).data();
     } catch (Refusal refused) {
       if (refused.reason() != Reason.NOT_FOUND && refused.reason() != Reason.FORBIDDEN) {
         throw refused;
       }
-      return JsonNodeFactory.instance.objectNode();
+      return ConfigMap.ABSENT.data();
     }
   }
 
-  private ObjectNode named() {
-    var object = JsonNodeFactory.instance.objectNode();
-    object.putObject("metadata").put("name", name).put("namespace", NAMESPACE);
-    return object;
+  private ObjectMeta metadata() {
+    return ObjectMeta.empty().setName(name).setNamespace(NAMESPACE);
   }
 }

@@ -3,11 +3,12 @@ package dev.keelson.orchestrator.client.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.EndpointSubset;
+import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +29,10 @@ public final class ServerUrls {
    */
   public static List<String> find(ApiClient client, Kubeconfig config) throws InterruptedException {
     var urls = new ArrayList<String>();
-    var subset = client.find(ResourceTypes.ENDPOINTS, KUBERNETES).map(endpoints -> endpoints.path("subsets").path(0));
-    int port = subset.map(found -> found.path("ports").path(0).path("port").asInt()).orElse(0);
-    subset.ifPresent(found -> found.path("addresses").forEach(each -> urls.add(url(each.path("ip").asText(), port))));
+    var subset = client.find(Endpoints.TYPE, KUBERNETES).flatMap(endpoints -> endpoints.subsets().stream().findFirst())
+        .orElse(EndpointSubset.ABSENT);
+    int port = subset.ports().isEmpty() ? 0 : subset.ports().getFirst().port();
+    subset.addresses().forEach(each -> urls.add(url(each.ip(), port)));
     if (urls.isEmpty() || !(urls.contains(config.server()) || anyAnswers(urls, config))) {
       return List.of(config.server());
     }

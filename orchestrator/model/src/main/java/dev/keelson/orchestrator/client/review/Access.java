@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.client.review;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReviewSpec;
 
 /** What a client wants to do. */
 public sealed interface Access {
@@ -11,15 +10,12 @@ public sealed interface Access {
   /** To a path that belongs to no resource. */
   record ToPath(String verb, String path) implements Access {}
 
-  /** The part of a review's {@code spec} that says so. */
-  default ObjectNode attributes() {
-    var spec = JsonNodeFactory.instance.objectNode();
+  /** Adds it to the {@code spec} of a review. */
+  default void addTo(SubjectAccessReviewSpec spec) {
     switch (this) {
-      case ToObject(var verb, var resource, var subresource, var name) -> spec.putObject("resourceAttributes")
-          .put("verb", verb).put("version", "v1").put("resource", resource).put("subresource", subresource)
-          .put("name", name);
-      case ToPath(var verb, var path) -> spec.putObject("nonResourceAttributes").put("verb", verb).put("path", path);
+      case ToObject(var verb, var resource, var subresource, var name) -> spec.editResourceAttributes()
+          .setVerb(verb).setVersion("v1").setResource(resource).setSubresource(subresource).setName(name);
+      case ToPath(var verb, var path) -> spec.editNonResourceAttributes().setVerb(verb).setPath(path);
     }
-    return spec;
   }
 }

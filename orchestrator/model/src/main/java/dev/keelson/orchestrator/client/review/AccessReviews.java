@@ -1,17 +1,13 @@
 package dev.keelson.orchestrator.client.review;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReview;
 import dev.keelson.orchestrator.user.User;
 import java.time.Duration;
 import java.time.InstantSource;
 
 /** Asks the API server whether a user may do something. Any thread; blocks. */
 public final class AccessReviews {
-  private static final ResourceType REVIEWS =
-      new ResourceType("authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview");
-
   /** So long a right that was withdrawn still counts. */
   private static final Duration GRANTED = Duration.ofMinutes(1);
 
@@ -40,12 +36,9 @@ public final class AccessReviews {
   }
 
   private boolean ask(User user, Access access) {
-    var review = JsonNodeFactory.instance.objectNode();
-    var spec = review.putObject("spec").put("user", user.name()).put("uid", user.uid());
-    user.groups().forEach(spec.putArray("groups")::add);
-    var extra = spec.putObject("extra");
-    user.extra().forEach((name, values) -> values.forEach(extra.putArray(name)::add));
-    spec.setAll(access.attributes());
-    return client.create(REVIEWS, "", review).path("status").path("allowed").asBoolean();
+    var review = SubjectAccessReview.empty();
+    access.addTo(
+        review.editSpec().setUser(user.name()).setUid(user.uid()).setGroups(user.groups()).setExtra(user.extra()));
+    return client.create(SubjectAccessReview.TYPE, "", review).status().allowed();
   }
 }

@@ -1,11 +1,10 @@
 package dev.keelson.orchestrator.client.review;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.authentication.v1.TokenReview;
+import dev.keelson.orchestrator.types.authentication.v1.UserInfo;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.ClientCertificates;
 import dev.keelson.orchestrator.user.Names;
@@ -13,7 +12,6 @@ import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +23,6 @@ import java.util.function.Supplier;
  * blocks.
  */
 public final class ClientAuthentication {
-  private static final ResourceType TOKEN_REVIEWS =
-      new ResourceType("authentication.k8s.io", "v1", "tokenreviews", "TokenReview");
-
   /** So long a token that was withdrawn still opens. */
   private static final Duration KNOWN = Duration.ofMinutes(1);
 
@@ -79,21 +74,15 @@ public final class ClientAuthentication {
   }
 
   private Optional<User> review(String token) {
-    var question = JsonNodeFactory.instance.objectNode();
-    question.putObject("spec").put("token", token);
-    var status = client.create(TOKEN_REVIEWS, "", question).path("status");
-    return status.path("authenticated").asBoolean() ? Optional.of(user(status.path("user"))) : Optional.empty();
+    var review = TokenReview.empty();
+    review.editSpec().setToken(token);
+    var status = client.create(TokenReview.TYPE, "", review).status();
+    return status.authenticated() ? Optional.of(user(status.user())) : Optional.empty();
   }
 
-  private static User user(JsonNode user) {
+  private static User user(UserInfo user) {
     Map<String, List<String>> extra = new LinkedHashMap<>();
-    user.path("extra").properties().forEach(entry -> extra.put(entry.getKey(), texts(entry.getValue())));
-    return new User(user.path("username").asText(), user.path("uid").asText(""), texts(user.path("groups")), extra);
-  }
-
-  private static List<String> texts(JsonNode list) {
-    var texts = new ArrayList<String>();
-    list.forEach(text -> texts.add(text.asText()));
-    return texts;
+    user.extra().forEach((name, values) -> extra.put(name, List.copyOf(values)));
+    return new User(user.username(), user.uid(), List.copyOf(user.groups()), extra);
   }
 }

@@ -2,8 +2,17 @@ package dev.keelson.orchestrator.rules.access;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.AuditAnnotationField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MatchResourcesField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.NamedRuleWithOperationsField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ParamRefField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.RuleWithOperationsField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ValidatingAdmissionPolicyBindingField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpecField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ValidatingAdmissionPolicyField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.value.Names;
 import java.util.HashSet;
 import java.util.List;
@@ -21,36 +30,37 @@ final class AdmissionPolicies {
 
   private AdmissionPolicies() {}
 
-  static void policy(FieldValue policy) {
-    var spec = policy.at("spec");
-    Values.supportedIfPresent(spec.at("failurePolicy"), Set.of("Fail", "Ignore"));
-    if (spec.at("paramKind").present()) {
-      Values.requiredText(spec.at("paramKind", "apiVersion"));
-      Values.requiredText(spec.at("paramKind", "kind"));
+  /** Also checks the fields that a mutating policy shares with a validating one. */
+  static void policy(ValidatingAdmissionPolicyField policy) {
+    var spec = policy.spec();
+    Values.supportedIfPresent(spec.failurePolicy(), Set.of("Fail", "Ignore"));
+    if (spec.paramKind().present()) {
+      Values.requiredText(spec.paramKind().apiVersion());
+      Values.requiredText(spec.paramKind().kind());
     }
     if (policy.exact()) {
-      parameterKind(spec.at("paramKind", "apiVersion"), spec.at("paramKind", "kind"));
-      auditKeys(spec.at("auditAnnotations"), policy.at("metadata", "name").text());
-      spec.at("variables").items().stream().map(variable -> variable.at("name"))
+      parameterKind(spec.paramKind().apiVersion(), spec.paramKind().kind());
+      auditKeys(spec.auditAnnotations(), policy.metadata().name().text());
+      spec.variables().stream().map(variable -> variable.name())
           .filter(name -> !name.blank() && !IDENTIFIER.matcher(name.text()).matches())
           .forEach(name -> name.invalid("must be a valid CEL identifier"));
-      spec.at("variables").items().stream().map(variable -> variable.at("name")).filter(FieldValue::blank)
+      spec.variables().stream().map(variable -> variable.name()).filter(FieldValue::blank)
           .forEach(name -> name.required("name is not specified"));
     }
-    var match = spec.at("matchConstraints");
+    var match = spec.matchConstraints();
     if (!match.present()) {
       match.required("");
-    } else if (match.at("resourceRules").blank()) {
-      match.at("resourceRules").required("");
+    } else if (match.resourceRules().blank()) {
+      match.resourceRules().required("");
     }
     resources(match);
-    Webhooks.conditionNames(spec.at("matchConditions"));
-    if (policy.exact() && policy.at("kind").is("ValidatingAdmissionPolicy") && spec.at("validations").blank()
-        && spec.at("auditAnnotations").blank()) {
-      Stream.of("validations", "auditAnnotations")
-          .forEach(list -> spec.at(list).required("validations or auditAnnotations must contain at least one item"));
+    Webhooks.conditionNames(spec.matchConditions());
+    if (policy.exact() && policy.kind().is("ValidatingAdmissionPolicy") && spec.validations().blank()
+        && spec.auditAnnotations().blank()) {
+      Stream.of(spec.validations(), spec.auditAnnotations())
+          .forEach(list -> list.required("validations or auditAnnotations must contain at least one item"));
     }
-    spec.at("validations").items().forEach(validation -> Values.supportedIfPresent(validation.at("reason"), REASONS));
+    spec.validations().forEach(validation -> Values.supportedIfPresent(validation.reason(), REASONS));
   }
 
   private static void parameterKind(FieldValue apiVersion, FieldValue kind) {
@@ -68,10 +78,10 @@ final class AdmissionPolicies {
   }
 
   /** In an audit event, each key has the policy's name as its prefix. */
-  private static void auditKeys(FieldValue annotations, String policy) {
+  private static void auditKeys(ListField<AuditAnnotationField> annotations, String policy) {
     var seen = new HashSet<String>();
-    for (var annotation : annotations.items()) {
-      var key = annotation.at("key");
+    for (var annotation : annotations) {
+      var key = annotation.key();
       if (policy.isEmpty()) {
         key.invalid("requires metadata.name be non-empty");
       } else {
@@ -83,37 +93,37 @@ final class AdmissionPolicies {
     }
   }
 
-  static void binding(FieldValue binding) {
-    reference(binding.at("spec"));
-    actions(binding.at("spec", "validationActions"));
+  static void binding(ValidatingAdmissionPolicyBindingField binding) {
+    reference(binding.spec());
+    actions(binding.spec().validationActions());
   }
 
   /** What the bindings of both kinds of policies have. */
-  static void reference(FieldValue spec) {
-    var name = spec.at("policyName");
+  static void reference(ValidatingAdmissionPolicyBindingSpecField spec) {
+    var name = spec.policyName();
     if (name.blank()) {
       name.required("");
     } else {
       name.invalid(Names.subdomain(name.text()));
     }
-    if (spec.at("paramRef").present()) {
-      parameters(spec.at("paramRef"));
+    if (spec.paramRef().present()) {
+      parameters(spec.paramRef());
     }
-    resources(spec.at("matchResources"));
+    resources(spec.matchResources());
   }
 
-  private static void resources(FieldValue match) {
-    Values.supportedIfPresent(match.at("matchPolicy"), Set.of("Equivalent", "Exact"));
-    LabelSelectors.check(match.at("namespaceSelector"));
-    LabelSelectors.check(match.at("objectSelector"));
-    match.at("resourceRules").items().forEach(AdmissionPolicies::rule);
-    match.at("excludeResourceRules").items().forEach(AdmissionPolicies::rule);
+  private static void resources(MatchResourcesField match) {
+    Values.supportedIfPresent(match.matchPolicy(), Set.of("Equivalent", "Exact"));
+    LabelSelectors.check(match.namespaceSelector());
+    LabelSelectors.check(match.objectSelector());
+    match.resourceRules().forEach(AdmissionPolicies::rule);
+    match.excludeResourceRules().forEach(AdmissionPolicies::rule);
   }
 
-  private static void rule(FieldValue rule) {
-    Webhooks.rule(rule);
+  private static void rule(NamedRuleWithOperationsField rule) {
+    Webhooks.rule(RuleWithOperationsField.of(rule));
     var seen = new HashSet<String>();
-    for (var name : rule.exact() ? rule.at("resourceNames").items() : List.<FieldValue>of()) {
+    for (var name : rule.exact() ? rule.resourceNames().items() : List.<FieldValue>of()) {
       name.invalid(Names.pathSegment(name.text()));
       if (!seen.add(name.text())) {
         name.duplicate();
@@ -121,9 +131,9 @@ final class AdmissionPolicies {
     }
   }
 
-  private static void parameters(FieldValue reference) {
-    var name = reference.at("name");
-    var selector = reference.at("selector");
+  private static void parameters(ParamRefField reference) {
+    var name = reference.name();
+    var selector = reference.selector();
     if (name.blank() && !selector.present()) {
       reference.required("one of name or selector must be specified");
     } else if (!name.blank() && selector.present()) {
@@ -133,7 +143,7 @@ final class AdmissionPolicies {
       name.invalid(Names.pathSegment(name.text()));
     }
     LabelSelectors.check(selector);
-    var action = reference.at("parameterNotFoundAction");
+    var action = reference.parameterNotFoundAction();
     if (action.blank()) {
       action.required("");
     } else {
@@ -141,9 +151,9 @@ final class AdmissionPolicies {
     }
   }
 
-  private static void actions(FieldValue actions) {
+  private static void actions(ListField<FieldValue> actions) {
     var seen = new HashSet<String>();
-    for (var action : actions.items()) {
+    for (var action : actions) {
       Values.supported(action, ACTIONS);
       if (!seen.add(action.text())) {
         action.duplicate();

@@ -1,7 +1,10 @@
 package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.WebhookClientConfigField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceConversionField;
 import dev.keelson.orchestrator.value.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -12,11 +15,11 @@ import java.util.Set;
 final class Conversions {
   private Conversions() {}
 
-  static void check(FieldValue conversion) {
-    var strategy = conversion.at("strategy");
+  static void check(CustomResourceConversionField conversion) {
+    var strategy = conversion.strategy();
     var client = client(conversion);
-    var versions = conversion.at("conversionReviewVersions")
-        .with(conversion.at("webhook", "conversionReviewVersions").node());
+    var versions = conversion.webhook().conversionReviewVersions()
+        .movedTo(conversion.misspelled("conversionReviewVersions"));
     Values.oneOf(strategy, Set.of("None", "Webhook"));
     if (!strategy.is("Webhook")) {
       var unused = "should not be set when strategy is not set to Webhook";
@@ -36,13 +39,15 @@ final class Conversions {
     reviewVersions(versions);
   }
 
-  private static FieldValue client(FieldValue conversion) {
-    return conversion.at("webhookClientConfig").with(conversion.at("webhook", "clientConfig").node());
+  /** It has the same fields as that of an admission webhook. */
+  private static WebhookClientConfigField client(CustomResourceConversionField conversion) {
+    return WebhookClientConfigField.of(
+        conversion.misspelled("webhookClientConfig").with(conversion.webhook().clientConfig().node()));
   }
 
-  private static void reviewVersions(FieldValue versions) {
+  private static void reviewVersions(ListField<FieldValue> versions) {
     var seen = new HashSet<String>();
-    for (var version : versions.items()) {
+    for (var version : versions) {
       if (seen.add(version.text())) {
         version.invalid(Names.oldLabel(version.text()));
       } else {
@@ -57,10 +62,9 @@ final class Conversions {
   }
 
   /** Manifests often have a placeholder that a controller replaces. It must not replace a working bundle again. */
-  static void checkCaBundle(FieldValue conversion, FieldValue old) {
-    var bundle = client(conversion).at("caBundle");
-    if (conversion.at("strategy").is("Webhook") && isPlaceholder(bundle)
-        && !isPlaceholder(client(old).at("caBundle"))) {
+  static void checkCaBundle(CustomResourceConversionField conversion, CustomResourceConversionField old) {
+    var bundle = client(conversion).caBundle();
+    if (conversion.strategy().is("Webhook") && isPlaceholder(bundle) && !isPlaceholder(client(old).caBundle())) {
       bundle.invalid("unable to load root certificates: unable to parse bytes as PEM block");
     }
   }

@@ -5,8 +5,13 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionNamesField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionSpecField;
+import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionVersionField;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.Url;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Validates a CustomResourceDefinition, except for what its versions say about their objects. */
 final class Definitions {
-  static final KindRules RULES = KindRules.of(Definitions::created)
+  static final KindRules<?> RULES = KindRules.of(CustomResourceDefinitionField::of, Definitions::created)
       .changing(Change.rechecked(Definitions::common).and(Definitions::changed))
       .status((definition, _) -> acceptedNames(definition));
 
@@ -30,10 +35,9 @@ final class Definitions {
 
   private Definitions() {}
 
-  private static void created(FieldValue definition) {
-    var expected = definition.at("spec", "names", "plural").text() + "." + definition.at("spec", "group").text();
-    for (var field : List.of("generateName", "name")) {
-      var name = definition.at("metadata", field);
+  private static void created(CustomResourceDefinitionField definition) {
+    var expected = definition.spec().names().plural().text() + "." + definition.spec().group().text();
+    for (var name : List.of(definition.metadata().generateName(), definition.metadata().name())) {
       if (!name.blank() && !name.is(expected)) {
         name.invalid("must be spec.names.plural+\".\"+spec.group");
       }
@@ -41,20 +45,21 @@ final class Definitions {
     common(definition);
   }
 
-  private static void common(FieldValue definition) {
-    var spec = definition.at("spec");
-    group(spec.at("group"));
-    Values.oneOf(spec.at("scope"), Set.of("Cluster", "Namespaced"));
+  private static void common(CustomResourceDefinitionField definition) {
+    var spec = definition.spec();
+    group(spec.group());
+    Values.oneOf(spec.scope(), Set.of("Cluster", "Namespaced"));
     versions(spec);
-    List.of("plural", "singular", "kind", "listKind").forEach(name -> Values.requiredText(spec.at("names", name)));
-    names(spec.at("names"));
-    Conversions.check(spec.at("conversion"));
-    storedVersions(definition.at("status", "storedVersions"), spec.at("versions"));
-    if (PROTECTED_GROUP.matcher(spec.at("group").text()).matches()) {
-      approval(definition.at("metadata", "annotations").key(APPROVAL));
+    List.of(spec.names().plural(), spec.names().singular(), spec.names().kind(), spec.names().listKind())
+        .forEach(Values::requiredText);
+    names(spec.names());
+    Conversions.check(spec.conversion());
+    storedVersions(definition.status().storedVersions(), spec.versions());
+    if (PROTECTED_GROUP.matcher(spec.group().text()).matches()) {
+      approval(definition.metadata().annotations().key(APPROVAL));
     }
-    if (spec.at("preserveUnknownFields").flag()) {
-      spec.at("preserveUnknownFields").invalid(
+    if (spec.preserveUnknownFields().flag()) {
+      spec.preserveUnknownFields().invalid(
           "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead");
     }
   }
@@ -80,38 +85,37 @@ final class Definitions {
     }
   }
 
-  private static void versions(FieldValue spec) {
-    var versions = spec.at("versions");
-    var all = versions.items();
-    for (var version : all) {
-      label(version.at("name"));
+  private static void versions(CustomResourceDefinitionSpecField spec) {
+    var versions = spec.versions();
+    for (var version : versions) {
+      label(version.name());
       deprecation(version);
-      var schema = version.at("schema", "openAPIV3Schema");
+      var schema = version.schema().openAPIV3Schema();
       if (!schema.present()) {
         schema.required(spec.release().atLeast(Release.V1_34) ? "" : "schemas are required");
       }
     }
-    if (all.stream().map(version -> version.at("name").text()).distinct().count() < all.size()) {
+    if (versions.stream().map(version -> version.name().text()).distinct().count() < versions.size()) {
       versions.invalid("must contain unique version names");
     }
-    if (all.stream().filter(version -> version.at("storage").flag()).count() != 1) {
+    if (versions.stream().filter(version -> version.storage().flag()).count() != 1) {
       versions.invalid("must have exactly one version marked as storage version");
     }
     // Kubernetes reports the first name again, under the field that v1beta1 had for it.
-    var first = versions.at(0).at("name");
+    var first = versions.at(0).name();
     if (!first.blank()) {
-      label(spec.at("version").with(first.node()));
+      label(spec.misspelled("version").with(first.node()));
     }
   }
 
   /** The text becomes an HTTP header. */
-  private static void deprecation(FieldValue version) {
-    var warning = version.at("deprecationWarning");
+  private static void deprecation(CustomResourceDefinitionVersionField version) {
+    var warning = version.deprecationWarning();
     var text = warning.text();
     if (!warning.present()) {
       return;
     }
-    if (!version.at("deprecated").flag()) {
+    if (!version.deprecated().flag()) {
       warning.invalid("can only be set for deprecated versions");
       return;
     }
@@ -131,47 +135,48 @@ final class Definitions {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private static void storedVersions(FieldValue stored, FieldValue versions) {
+  private static void storedVersions(ListField<FieldValue> stored,
+      ListField<CustomResourceDefinitionVersionField> versions) {
     if (stored.blank()) {
       stored.with(NullNode.getInstance()).invalid("must have at least one stored version");
       return;
     }
     var names = new HashSet<>(Values.texts(stored));
     var defined = new HashSet<String>();
-    for (var version : versions.items()) {
-      var name = version.at("name").text();
+    for (var version : versions) {
+      var name = version.name().text();
       defined.add(name);
-      if (!names.remove(name) && version.at("storage").flag()) {
+      if (!names.remove(name) && version.storage().flag()) {
         stored.invalid("must have the storage version " + name);
       }
     }
-    stored.items().stream().filter(name -> !defined.contains(name.text())).forEach(name -> name.invalid(
+    stored.stream().filter(name -> !defined.contains(name.text())).forEach(name -> name.invalid(
         ("missing from spec.versions; %1$s was previously a storage version, and must remain in spec.versions until a"
             + " storage migration ensures no data remains persisted in %1$s and removes %1$s from"
             + " status.storedVersions").formatted(name.text())));
   }
 
   /** The spec's own names can always be accepted, even if they were stored under more lenient rules. */
-  private static void acceptedNames(FieldValue definition) {
-    var accepted = definition.at("status", "acceptedNames");
-    if (!SemanticEquality.same(accepted.node(), definition.at("spec", "names").node())) {
+  private static void acceptedNames(CustomResourceDefinitionField definition) {
+    var accepted = definition.status().acceptedNames();
+    if (!SemanticEquality.same(accepted.node(), definition.spec().names().node())) {
       names(accepted);
     }
   }
 
-  private static void names(FieldValue names) {
-    Stream.of(names.at("plural"), names.at("singular")).filter(name -> !name.blank()).forEach(Definitions::label);
-    for (var kind : List.of(names.at("kind"), names.at("listKind"))) {
+  private static void names(CustomResourceDefinitionNamesField names) {
+    Stream.of(names.plural(), names.singular()).filter(name -> !name.blank()).forEach(Definitions::label);
+    for (var kind : List.of(names.kind(), names.listKind())) {
       var problems = Names.oldLabel(kind.text().toLowerCase(Locale.ROOT));
       if (!kind.blank() && !problems.isEmpty()) {
         kind.invalid("may have mixed case, but should otherwise match: " + String.join(",", problems));
       }
     }
-    names.at("shortNames").items().forEach(Definitions::label);
-    if (!names.at("kind").blank() && names.at("kind").is(names.at("listKind").text())) {
-      names.at("listKind").invalid("kind and listKind may not be the same");
+    names.shortNames().forEach(Definitions::label);
+    if (!names.kind().blank() && names.kind().is(names.listKind().text())) {
+      names.listKind().invalid("kind and listKind may not be the same");
     }
-    names.at("categories").items().forEach(Definitions::label);
+    names.categories().forEach(Definitions::label);
   }
 
   private static void label(FieldValue name) {
@@ -181,17 +186,17 @@ final class Definitions {
     }
   }
 
-  private static void changed(FieldValue definition, FieldValue old) {
-    var spec = definition.at("spec");
-    var before = old.at("spec");
-    var established = old.at("status", "conditions").items().stream()
-        .anyMatch(condition -> condition.at("type").is("Established") && condition.at("status").is("True"));
+  private static void changed(CustomResourceDefinitionField definition, CustomResourceDefinitionField old) {
+    var spec = definition.spec();
+    var before = old.spec();
+    var established = old.status().conditions().stream()
+        .anyMatch(condition -> condition.type().is("Established") && condition.status().is("True"));
     if (established) {
-      Conversions.checkCaBundle(spec.at("conversion"), before.at("conversion"));
-      Values.unchanged(spec.at("scope"), before.at("scope"));
-      Values.unchanged(spec.at("names", "kind"), before.at("names", "kind"));
+      Conversions.checkCaBundle(spec.conversion(), before.conversion());
+      Values.unchanged(spec.scope(), before.scope());
+      Values.unchanged(spec.names().kind(), before.names().kind());
     }
-    Values.unchanged(spec.at("group"), before.at("group"));
-    Values.unchanged(spec.at("names", "plural"), before.at("names", "plural"));
+    Values.unchanged(spec.group(), before.group());
+    Values.unchanged(spec.names().plural(), before.names().plural());
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apiregistration.v1.APIServiceField;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
 
@@ -12,38 +13,41 @@ final class Extensions {
 
   private Extensions() {}
 
-  static void service(FieldValue service) {
-    var spec = service.at("spec");
-    var expected = spec.at("version").text() + "." + spec.at("group").text();
-    for (var field : service.exact() ? List.of("generateName", "name") : List.of("name")) {
-      var name = service.at("metadata", field);
+  static void service(APIServiceField service) {
+    var spec = service.spec();
+    var expected = spec.version().text() + "." + spec.group().text();
+    var metadata = service.metadata();
+    for (var name : service.exact() ? List.of(metadata.generateName(), metadata.name()) : List.of(metadata.name())) {
       if (!name.is(expected) && !(service.exact() && name.blank())) {
         name.invalid("must be `spec.version+\".\"+spec.group`: \"" + expected + "\"");
       }
     }
-    if (!spec.at("group").blank()) {
-      Values.subdomain(spec.at("group"));
-    } else if (spec.exact() && !spec.at("version").is("v1")) {
-      spec.at("group").required("only v1 may have an empty group and it better be legacy kube");
+    if (!spec.group().blank()) {
+      Values.subdomain(spec.group());
+    } else if (spec.exact() && !spec.version().is("v1")) {
+      spec.group().required("only v1 may have an empty group and it better be legacy kube");
     }
-    spec.at("version").invalid(Names.oldLabel(spec.at("version").text()));
-    priority(spec.at("groupPriorityMinimum"), GROUP_PRIORITY_MAX);
-    priority(spec.at("versionPriority"), VERSION_PRIORITY_MAX);
-    if (!spec.at("service").present()) {
-      for (var field : List.of("caBundle", "insecureSkipTLSVerify")) {
-        if (!spec.at(field).blank() && !spec.at(field).is("false")) {
-          spec.at(field).invalid("local APIServices may not have " + (field.equals("caBundle") ? "a " : "") + field);
-        }
-      }
+    spec.version().invalid(Names.oldLabel(spec.version().text()));
+    priority(spec.groupPriorityMinimum(), GROUP_PRIORITY_MAX);
+    priority(spec.versionPriority(), VERSION_PRIORITY_MAX);
+    if (!spec.service().present()) {
+      notLocal(spec.caBundle(), "a caBundle");
+      notLocal(spec.insecureSkipTLSVerify(), "insecureSkipTLSVerify");
       return;
     }
-    Values.requiredText(spec.at("service", "namespace"));
-    Values.requiredText(spec.at("service", "name"));
+    Values.requiredText(spec.service().namespace());
+    Values.requiredText(spec.service().name());
     if (spec.exact()) {
-      Webhooks.port(spec.at("service", "port"));
+      Webhooks.port(spec.service().port());
     }
-    if (spec.at("insecureSkipTLSVerify").flag() && !spec.at("caBundle").blank()) {
-      spec.at("insecureSkipTLSVerify").invalid("may not be true if caBundle is present");
+    if (spec.insecureSkipTLSVerify().flag() && !spec.caBundle().blank()) {
+      spec.insecureSkipTLSVerify().invalid("may not be true if caBundle is present");
+    }
+  }
+
+  private static void notLocal(FieldValue field, String what) {
+    if (!field.blank() && !field.is("false")) {
+      field.invalid("local APIServices may not have " + what);
     }
   }
 

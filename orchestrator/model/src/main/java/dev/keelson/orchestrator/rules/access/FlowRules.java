@@ -2,6 +2,11 @@ package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.flowcontrol.v1.NonResourcePolicyRuleField;
+import dev.keelson.orchestrator.rules.fields.flowcontrol.v1.PolicyRulesWithSubjectsField;
+import dev.keelson.orchestrator.rules.fields.flowcontrol.v1.ResourcePolicyRuleField;
+import dev.keelson.orchestrator.rules.fields.flowcontrol.v1.ServiceAccountSubjectField;
+import dev.keelson.orchestrator.rules.fields.flowcontrol.v1.SubjectField;
 import dev.keelson.orchestrator.value.Names;
 import java.util.Map;
 import java.util.Set;
@@ -11,75 +16,73 @@ import java.util.TreeMap;
 final class FlowRules {
   private static final Set<String> VERBS =
       Set.of("create", "delete", "deletecollection", "get", "list", "patch", "proxy", "update", "watch");
-  private static final Map<String, String> SUBJECTS =
-      Map.of("ServiceAccount", "serviceAccount", "User", "user", "Group", "group");
 
   private FlowRules() {}
 
-  static void check(FieldValue rule) {
-    if (rule.at("subjects").blank()) {
-      rule.at("subjects").required("subjects must contain at least one value");
+  static void check(PolicyRulesWithSubjectsField rule) {
+    if (rule.subjects().blank()) {
+      rule.subjects().required("subjects must contain at least one value");
     }
-    rule.at("subjects").items().forEach(FlowRules::subject);
-    if (rule.at("resourceRules").blank() && rule.at("nonResourceRules").blank()) {
+    rule.subjects().forEach(FlowRules::subject);
+    if (rule.resourceRules().blank() && rule.nonResourceRules().blank()) {
       rule.required("at least one of resourceRules and nonResourceRules has to be non-empty");
     }
-    rule.at("resourceRules").items().forEach(FlowRules::resources);
-    rule.at("nonResourceRules").items().forEach(FlowRules::paths);
+    rule.resourceRules().forEach(FlowRules::resources);
+    rule.nonResourceRules().forEach(FlowRules::paths);
   }
 
-  private static void subject(FieldValue subject) {
-    var kind = subject.at("kind");
-    var own = SUBJECTS.get(kind.text());
-    if (own == null) {
-      kind.unsupported(SUBJECTS.keySet());
+  private static void subject(SubjectField subject) {
+    var kind = subject.kind();
+    var members = Map.of("ServiceAccount", subject.serviceAccount(), "User", subject.user(), "Group", subject.group());
+    var member = members.get(kind.text());
+    if (member == null) {
+      kind.unsupported(members.keySet());
       return;
     }
-    var member = subject.at(own);
     if (!member.present()) {
-      member.required(own + " is required when subject kind is '" + kind.text() + "'");
+      member.required(member.fieldName() + " is required when subject kind is '" + kind.text() + "'");
     } else if (kind.is("ServiceAccount")) {
-      account(member);
+      account(subject.serviceAccount());
     } else {
-      Values.requiredText(member.at("name"));
+      Values.requiredText(kind.is("User") ? subject.user().name() : subject.group().name());
     }
-    new TreeMap<>(SUBJECTS).forEach((other, field) -> {
-      if (!field.equals(own) && subject.at(field).present()) {
-        subject.at(field).forbidden(field + " is forbidden when subject kind is not '" + other + "'");
+    new TreeMap<>(members).forEach((other, field) -> {
+      if (!kind.is(other) && field.present()) {
+        field.forbidden(field.fieldName() + " is forbidden when subject kind is not '" + other + "'");
       }
     });
   }
 
-  private static void account(FieldValue account) {
-    Values.requiredText(account.at("name"));
-    if (!account.at("name").blank() && !account.at("name").is("*")) {
-      Values.subdomain(account.at("name"));
+  private static void account(ServiceAccountSubjectField account) {
+    Values.requiredText(account.name());
+    if (!account.name().blank() && !account.name().is("*")) {
+      Values.subdomain(account.name());
     }
-    if (account.at("namespace").blank()) {
-      account.at("namespace").required("must specify namespace for service account");
+    if (account.namespace().blank()) {
+      account.namespace().required("must specify namespace for service account");
     } else {
-      Values.label(account.at("namespace"));
+      Values.label(account.namespace());
     }
   }
 
-  private static void resources(FieldValue rule) {
-    verbs(rule.at("verbs"));
-    hasEntries(rule.at("apiGroups"), "resource rules must supply at least one api group", "api groups");
-    hasEntries(rule.at("resources"), "resource rules must supply at least one resource", "resources");
-    var namespaces = rule.at("namespaces");
-    boolean cluster = rule.at("clusterScope").flag();
+  private static void resources(ResourcePolicyRuleField rule) {
+    verbs(rule.verbs());
+    hasEntries(rule.apiGroups(), "resource rules must supply at least one api group", "api groups");
+    hasEntries(rule.resources(), "resource rules must supply at least one resource", "resources");
+    var namespaces = rule.namespaces();
+    boolean cluster = rule.clusterScope().flag();
     if ((!cluster || !namespaces.blank()) && hasEntries(namespaces,
         "resource rules that are not cluster scoped must supply at least one namespace", "namespaces")) {
-      namespaces.items().forEach(name -> Names.label(name.text())
+      namespaces.forEach(name -> Names.label(name.text())
           .forEach(problem -> name.invalid("each member of this list must be '*' or a DNS-1123 label; " + problem)));
     }
   }
 
-  private static void paths(FieldValue rule) {
-    verbs(rule.at("verbs"));
-    var paths = rule.at("nonResourceURLs");
+  private static void paths(NonResourcePolicyRuleField rule) {
+    verbs(rule.verbs());
+    var paths = rule.nonResourceURLs();
     if (hasEntries(paths, "nonResourceURLs must contain at least one value", "non-resource URLs")) {
-      paths.items().forEach(FlowRules::path);
+      paths.forEach(FlowRules::path);
     }
   }
 

@@ -2,6 +2,12 @@ package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MatchResourcesField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MutatingAdmissionPolicyBindingField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MutatingAdmissionPolicyField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MutationField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpecField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ValidatingAdmissionPolicyField;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -9,45 +15,45 @@ import java.util.TreeMap;
 /** Validates MutatingAdmissionPolicies and their bindings, apart from their expressions. */
 final class MutatingPolicies {
   private static final Set<String> OPERATIONS = Set.of("*", "CONNECT", "CREATE", "UPDATE");
-  private static final Map<String, String> FIELDS =
-      new TreeMap<>(Map.of("ApplyConfiguration", "applyConfiguration", "JSONPatch", "jsonPatch"));
 
   private MutatingPolicies() {}
 
-  static void policy(FieldValue policy) {
-    AdmissionPolicies.policy(policy);
-    var spec = policy.at("spec");
-    operations(spec.at("matchConstraints"));
-    if (spec.at("mutations").blank()) {
-      spec.at("mutations").required("mutations must contain at least one item");
+  static void policy(MutatingAdmissionPolicyField policy) {
+    AdmissionPolicies.policy(ValidatingAdmissionPolicyField.of(policy));
+    var spec = policy.spec();
+    operations(spec.matchConstraints());
+    if (spec.mutations().blank()) {
+      spec.mutations().required("mutations must contain at least one item");
     }
-    spec.at("mutations").items().forEach(MutatingPolicies::mutation);
-    oneOf(spec.at("reinvocationPolicy"), Set.of("IfNeeded", "Never"));
+    spec.mutations().forEach(MutatingPolicies::mutation);
+    oneOf(spec.reinvocationPolicy(), Set.of("IfNeeded", "Never"));
   }
 
-  static void binding(FieldValue binding) {
-    AdmissionPolicies.reference(binding.at("spec"));
-    operations(binding.at("spec", "matchResources"));
+  static void binding(MutatingAdmissionPolicyBindingField binding) {
+    AdmissionPolicies.reference(ValidatingAdmissionPolicyBindingSpecField.of(binding.spec()));
+    operations(binding.spec().matchResources());
   }
 
   /** A deletion has no object to change. */
-  private static void operations(FieldValue match) {
-    match.at("resourceRules").items().stream().flatMap(rule -> rule.at("operations").items().stream())
+  private static void operations(MatchResourcesField match) {
+    match.resourceRules().stream().flatMap(rule -> rule.operations().stream())
         .filter(operation -> operation.text().equals("DELETE"))
         .forEach(operation -> Values.supported(operation, OPERATIONS));
   }
 
-  private static void mutation(FieldValue mutation) {
-    var type = mutation.at("patchType");
-    oneOf(type, FIELDS.keySet());
-    if (!FIELDS.containsKey(type.text())) {
+  private static void mutation(MutationField mutation) {
+    var type = mutation.patchType();
+    var fields = new TreeMap<String, FieldValue>(
+        Map.of("ApplyConfiguration", mutation.applyConfiguration(), "JSONPatch", mutation.jsonPatch()));
+    oneOf(type, fields.keySet());
+    if (!fields.containsKey(type.text())) {
       return;
     }
-    FIELDS.forEach((name, field) -> {
-      if (name.equals(type.text()) && !mutation.at(field).present()) {
-        mutation.at(field).required("must be specified when patchType is " + name);
-      } else if (!name.equals(type.text()) && mutation.at(field).present()) {
-        mutation.at(field).invalid("must not be specified when patchType is " + type.text());
+    fields.forEach((name, field) -> {
+      if (name.equals(type.text()) && !field.present()) {
+        field.required("must be specified when patchType is " + name);
+      } else if (!name.equals(type.text()) && field.present()) {
+        field.invalid("must not be specified when patchType is " + type.text());
       }
     });
   }

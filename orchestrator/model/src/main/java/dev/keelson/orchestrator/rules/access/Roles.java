@@ -1,10 +1,16 @@
 package dev.keelson.orchestrator.rules.access;
 
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.ClusterRoleBindingField;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.ClusterRoleField;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.PolicyRuleField;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.RoleBindingField;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.RoleField;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.RoleRefField;
+import dev.keelson.orchestrator.rules.fields.rbac.v1.SubjectField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
 import java.util.Set;
@@ -15,92 +21,92 @@ final class Roles {
 
   private Roles() {}
 
-  static void role(FieldValue role) {
-    role.at("rules").items().forEach(rule -> rule(rule, true));
+  static void role(RoleField role) {
+    role.rules().forEach(rule -> rule(rule, true));
   }
 
-  static void clusterRole(FieldValue role) {
-    role.at("rules").items().forEach(rule -> rule(rule, false));
-    var aggregation = role.at("aggregationRule");
+  static void clusterRole(ClusterRoleField role) {
+    role.rules().forEach(rule -> rule(rule, false));
+    var aggregation = role.aggregationRule();
     if (!aggregation.present()) {
       return;
     }
-    var selectors = aggregation.at("clusterRoleSelectors");
+    var selectors = aggregation.clusterRoleSelectors();
     if (selectors.blank()) {
       selectors.required("at least one clusterRoleSelector required if aggregationRule is non-nil");
     }
-    for (var selector : selectors.items()) {
+    for (var selector : selectors) {
       LabelSelectors.check(selector);
-      if (selector.exact() && !selector.passes(LabelSelectors::check)) {
+      if (selector.exact() && !LabelSelectors.isValid(selector)) {
         selector.invalid(NullNode.getInstance(), "invalid label selector.");
       }
     }
   }
 
-  private static void rule(FieldValue rule, boolean namespaced) {
-    if (rule.at("verbs").blank()) {
-      rule.at("verbs").required("verbs must contain at least one value");
+  private static void rule(PolicyRuleField rule, boolean namespaced) {
+    if (rule.verbs().blank()) {
+      rule.verbs().required("verbs must contain at least one value");
     }
-    var paths = rule.at("nonResourceURLs");
+    var paths = rule.nonResourceURLs();
     if (!paths.blank()) {
       if (namespaced) {
         paths.invalid("namespaced rules cannot apply to non-resource URLs");
       }
-      if (!rule.at("apiGroups").blank() || !rule.at("resources").blank() || !rule.at("resourceNames").blank()) {
+      if (!rule.apiGroups().blank() || !rule.resources().blank() || !rule.resourceNames().blank()) {
         paths.invalid("rules cannot apply to both regular resources and non-resource URLs");
       }
       return;
     }
-    if (rule.at("apiGroups").blank()) {
-      rule.at("apiGroups").required("resource rules must supply at least one api group");
+    if (rule.apiGroups().blank()) {
+      rule.apiGroups().required("resource rules must supply at least one api group");
     }
-    if (rule.at("resources").blank()) {
-      rule.at("resources").required("resource rules must supply at least one resource");
+    if (rule.resources().blank()) {
+      rule.resources().required("resource rules must supply at least one resource");
     }
   }
 
-  static void binding(FieldValue binding) {
-    reference(binding.at("roleRef"), List.of("Role", "ClusterRole"));
-    binding.at("subjects").items().forEach(subject -> subject(subject, true));
+  static void binding(RoleBindingField binding) {
+    reference(binding.roleRef(), List.of("Role", "ClusterRole"));
+    binding.subjects().forEach(subject -> subject(subject, true));
   }
 
-  static void clusterBinding(FieldValue binding) {
-    reference(binding.at("roleRef"), List.of("ClusterRole"));
-    binding.at("subjects").items().forEach(subject -> subject(subject, false));
+  static void clusterBinding(ClusterRoleBindingField binding) {
+    reference(binding.roleRef(), List.of("ClusterRole"));
+    binding.subjects().forEach(subject -> subject(subject, false));
   }
 
-  private static void reference(FieldValue role, List<String> kinds) {
-    Values.supported(role.at("apiGroup"), Set.of(GROUP));
-    Values.supported(role.at("kind"), kinds);
-    if (role.at("name").blank()) {
-      role.at("name").required("");
+  private static void reference(RoleRefField role, List<String> kinds) {
+    Values.supported(role.apiGroup(), Set.of(GROUP));
+    Values.supported(role.kind(), kinds);
+    if (role.name().blank()) {
+      role.name().required("");
     } else {
-      role.at("name").invalid(Names.pathSegment(role.at("name").text()));
+      role.name().invalid(Names.pathSegment(role.name().text()));
     }
   }
 
-  private static void subject(FieldValue subject, boolean namespaced) {
-    Values.requiredText(subject.at("name"));
-    switch (subject.at("kind").text()) {
+  private static void subject(SubjectField subject, boolean namespaced) {
+    Values.requiredText(subject.name());
+    switch (subject.kind().text()) {
       case "ServiceAccount" -> {
-        if (!subject.at("name").blank()) {
-          Values.subdomain(subject.at("name"));
+        if (!subject.name().blank()) {
+          Values.subdomain(subject.name());
         }
-        if (!subject.at("apiGroup").blank()) {
-          subject.at("apiGroup").unsupported(List.of(""));
+        if (!subject.apiGroup().blank()) {
+          subject.apiGroup().unsupported(List.of(""));
         }
-        if (!namespaced && subject.at("namespace").blank()) {
-          subject.at("namespace").required("");
+        if (!namespaced && subject.namespace().blank()) {
+          subject.namespace().required("");
         }
       }
-      case "User", "Group" -> Values.supported(subject.at("apiGroup"), Set.of(GROUP));
-      default -> subject.at("kind").unsupported(List.of("ServiceAccount", "User", "Group"));
+      case "User", "Group" -> Values.supported(subject.apiGroup(), Set.of(GROUP));
+      default -> subject.kind().unsupported(List.of("ServiceAccount", "User", "Group"));
     }
   }
 
-  static void bindingChanged(FieldValue binding, FieldValue old) {
-    if (!SemanticEquality.same(binding.at("roleRef").node(), old.at("roleRef").node())) {
-      binding.at("roleRef").invalid("cannot change roleRef");
+  static void sameRole(RoleRefField role, RoleRefField old) {
+    if (!SemanticEquality.same(role.node(), old.node())) {
+      role.invalid("cannot change roleRef");
     }
   }
 }

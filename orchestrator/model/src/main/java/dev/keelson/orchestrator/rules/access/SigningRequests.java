@@ -2,8 +2,11 @@ package dev.keelson.orchestrator.rules.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.certificates.v1.CertificateSigningRequestConditionField;
+import dev.keelson.orchestrator.rules.fields.certificates.v1.CertificateSigningRequestField;
 import dev.keelson.orchestrator.value.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,18 +31,18 @@ final class SigningRequests {
 
   private SigningRequests() {}
 
-  static void check(FieldValue request) {
-    var spec = request.at("spec");
-    if (!hasBlock(spec.at("request"), "CERTIFICATE REQUEST")) {
-      spec.at("request").invalid("PEM block type must be CERTIFICATE REQUEST");
+  static void check(CertificateSigningRequestField request) {
+    var spec = request.spec();
+    if (!hasBlock(spec.request(), "CERTIFICATE REQUEST")) {
+      spec.request().invalid("PEM block type must be CERTIFICATE REQUEST");
     }
-    if (spec.at("usages").blank()) {
-      spec.at("usages").required("");
+    if (spec.usages().blank()) {
+      spec.usages().required("");
     }
-    spec.at("usages").items().forEach(usage -> Values.supported(usage, USAGES));
-    Values.unique(spec.at("usages"));
-    signer(spec.at("signerName"));
-    var seconds = spec.at("expirationSeconds");
+    spec.usages().forEach(usage -> Values.supported(usage, USAGES));
+    Values.unique(spec.usages());
+    signer(spec.signerName());
+    var seconds = spec.expirationSeconds();
     if (seconds.present() && seconds.number() < SECONDS_MIN) {
       seconds.invalid("may not specify a duration less than 600 seconds (10 minutes)");
     }
@@ -77,29 +80,29 @@ final class SigningRequests {
         + problem));
   }
 
-  static void changed(FieldValue request, FieldValue old) {
-    Values.unchanged(request.at("spec"), old.at("spec"));
+  static void changed(CertificateSigningRequestField request, CertificateSigningRequestField old) {
+    Values.unchanged(request.spec(), old.spec());
   }
 
   /** What is approved cannot be denied as well, and a decision cannot be taken back. */
-  static void decided(FieldValue request, FieldValue old) {
-    var conditions = request.at("status", "conditions");
+  static void decided(CertificateSigningRequestField request, CertificateSigningRequestField old) {
+    var conditions = request.status().conditions();
     for (var type : List.of("Approved", "Denied", "Failed")) {
-      if (ofType(type, conditions).isEmpty() && !ofType(type, old.at("status", "conditions")).isEmpty()) {
+      if (ofType(type, conditions).isEmpty() && !ofType(type, old.status().conditions()).isEmpty()) {
         conditions.forbidden("updates may not remove a condition of type \"" + type + "\"");
       }
     }
     conditions(conditions);
   }
 
-  private static void conditions(FieldValue conditions) {
+  private static void conditions(ListField<CertificateSigningRequestConditionField> conditions) {
     var types = new HashSet<String>();
-    for (var condition : conditions.items()) {
-      var type = condition.at("type");
+    for (var condition : conditions) {
+      var type = condition.type();
       if (conditions.exact()) {
         Values.requiredText(type);
         boolean terminal = DECISIONS.contains(type.text()) || type.is("Failed");
-        Values.oneOf(condition.at("status"), terminal ? Set.of("True") : Set.of("False", "True", "Unknown"));
+        Values.oneOf(condition.status(), terminal ? Set.of("True") : Set.of("False", "True", "Unknown"));
       }
       if (!types.add(type.text())) {
         type.duplicate();
@@ -109,23 +112,23 @@ final class SigningRequests {
     }
   }
 
-  static void statusChanged(FieldValue request, FieldValue old) {
-    if (!old.at("status", "certificate").blank()) {
-      Values.unchanged(request.at("status", "certificate"), old.at("status", "certificate"));
+  static void statusChanged(CertificateSigningRequestField request, CertificateSigningRequestField old) {
+    if (!old.status().certificate().blank()) {
+      Values.unchanged(request.status().certificate(), old.status().certificate());
     }
-    var conditions = request.at("status", "conditions");
+    var conditions = request.status().conditions();
     if (request.exact()) {
-      var certificate = request.at("status", "certificate");
+      var certificate = request.status().certificate();
       if (!certificate.blank() && !hasBlock(certificate, "CERTIFICATE-----")) {
         certificate.invalid("<certificate data>", "must contain at least one CERTIFICATE PEM block");
       }
       conditions(conditions);
-      if (ofType("Failed", conditions).isEmpty() && !ofType("Failed", old.at("status", "conditions")).isEmpty()) {
+      if (ofType("Failed", conditions).isEmpty() && !ofType("Failed", old.status().conditions()).isEmpty()) {
         conditions.forbidden("updates may not remove a condition of type \"Failed\"");
       }
     }
     for (var type : DECISIONS) {
-      var before = ofType(type, old.at("status", "conditions"));
+      var before = ofType(type, old.status().conditions());
       var after = ofType(type, conditions);
       if (after.size() != before.size()) {
         conditions.forbidden("updates may not %s a condition of type \"%s\"".formatted(
@@ -137,8 +140,7 @@ final class SigningRequests {
   }
 
   /** Approvals and denials, which are written through another subresource. */
-  private static List<JsonNode> ofType(String type, FieldValue conditions) {
-    return conditions.items().stream().filter(condition -> condition.at("type").is(type)).map(FieldValue::node)
-        .toList();
+  private static List<JsonNode> ofType(String type, ListField<CertificateSigningRequestConditionField> conditions) {
+    return conditions.stream().filter(condition -> condition.type().is(type)).map(FieldValue::node).toList();
   }
 }

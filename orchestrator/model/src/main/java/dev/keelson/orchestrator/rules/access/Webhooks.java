@@ -1,14 +1,19 @@
 package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MatchConditionField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MutatingWebhookConfigurationField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.MutatingWebhookField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.RuleWithOperationsField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.ServiceReferenceField;
+import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.WebhookClientConfigField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.value.Names;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,46 +25,46 @@ final class Webhooks {
 
   private Webhooks() {}
 
-  static void check(FieldValue configuration) {
+  static void check(MutatingWebhookConfigurationField configuration) {
     var names = new HashSet<String>();
-    for (var webhook : configuration.at("webhooks").items()) {
-      if (!names.add(webhook.at("name").text())) {
-        webhook.at("name").duplicate();
+    for (var webhook : configuration.webhooks()) {
+      if (!names.add(webhook.name().text())) {
+        webhook.name().duplicate();
       }
       webhook(webhook);
     }
   }
 
-  private static void webhook(FieldValue webhook) {
-    name(webhook.at("name"));
-    if (webhook.at("admissionReviewVersions").blank()) {
-      webhook.at("admissionReviewVersions").required("must specify one of v1, v1beta1");
+  private static void webhook(MutatingWebhookField webhook) {
+    name(webhook.name());
+    if (webhook.admissionReviewVersions().blank()) {
+      webhook.admissionReviewVersions().required("must specify one of v1, v1beta1");
     } else if (webhook.exact()) {
-      reviewVersions(webhook.at("admissionReviewVersions"));
+      reviewVersions(webhook.admissionReviewVersions());
     }
-    conditionNames(webhook.at("matchConditions"));
-    var effects = webhook.at("sideEffects");
+    conditionNames(webhook.matchConditions());
+    var effects = webhook.sideEffects();
     if (!effects.present()) {
       effects.required("must specify one of None, NoneOnDryRun");
     } else {
       Values.supported(effects, Set.of("None", "NoneOnDryRun"));
     }
-    Values.supportedIfPresent(webhook.at("failurePolicy"), Set.of("Fail", "Ignore"));
-    Values.supportedIfPresent(webhook.at("matchPolicy"), Set.of("Equivalent", "Exact"));
-    Values.supportedIfPresent(webhook.at("reinvocationPolicy"), Set.of("IfNeeded", "Never"));
-    var seconds = webhook.at("timeoutSeconds");
+    Values.supportedIfPresent(webhook.failurePolicy(), Set.of("Fail", "Ignore"));
+    Values.supportedIfPresent(webhook.matchPolicy(), Set.of("Equivalent", "Exact"));
+    Values.supportedIfPresent(webhook.reinvocationPolicy(), Set.of("IfNeeded", "Never"));
+    var seconds = webhook.timeoutSeconds();
     if (seconds.present() && (seconds.number() < 1 || seconds.number() > SECONDS_MAX)) {
       seconds.invalid("the timeout value must be between 1 and 30 seconds");
     }
-    LabelSelectors.check(webhook.at("namespaceSelector"));
-    LabelSelectors.check(webhook.at("objectSelector"));
-    webhook.at("rules").items().forEach(Webhooks::rule);
-    client(webhook.at("clientConfig"));
+    LabelSelectors.check(webhook.namespaceSelector());
+    LabelSelectors.check(webhook.objectSelector());
+    webhook.rules().forEach(Webhooks::rule);
+    client(webhook.clientConfig());
   }
 
-  private static void reviewVersions(FieldValue versions) {
+  private static void reviewVersions(ListField<FieldValue> versions) {
     var seen = new HashSet<String>();
-    for (var version : versions.items()) {
+    for (var version : versions) {
       if (seen.add(version.text())) {
         version.invalid(Names.oldLabel(version.text()));
       } else {
@@ -72,10 +77,13 @@ final class Webhooks {
   }
 
   /** Of webhooks and policies. Their expressions are checked where they are compiled. */
-  static void conditionNames(FieldValue conditions) {
+  static void conditionNames(ListField<MatchConditionField> conditions) {
+    if (!conditions.exact()) {
+      return;
+    }
     var seen = new HashSet<String>();
-    for (var condition : conditions.exact() ? conditions.items() : List.<FieldValue>of()) {
-      var name = condition.at("name");
+    for (var condition : conditions) {
+      var name = condition.name();
       Values.requiredText(name);
       if (!name.blank()) {
         Values.qualifiedName(name);
@@ -96,30 +104,35 @@ final class Webhooks {
     }
   }
 
-  static void rule(FieldValue rule) {
-    for (var field : List.of("apiGroups", "apiVersions", "resources", "operations")) {
-      var list = rule.at(field);
-      if (list.blank()) {
-        list.required("");
-      } else if (field.equals("resources") && rule.exact()) {
-        resources(list);
-      } else if (list.size() > 1 && Values.texts(list).contains("*")) {
-        list.invalid("if '*' is present, must not specify other "
-            + (field.startsWith("api") ? "API " + field.substring(3).toLowerCase(Locale.ROOT) : field));
-      }
+  static void rule(RuleWithOperationsField rule) {
+    entries(rule.apiGroups(), "API groups");
+    entries(rule.apiVersions(), "API versions");
+    if (rule.exact() && !rule.resources().blank()) {
+      resources(rule.resources());
+    } else {
+      entries(rule.resources(), "resources");
     }
+    entries(rule.operations(), "operations");
     if (rule.exact()) {
-      rule.at("apiVersions").items().forEach(Values::requiredText);
+      rule.apiVersions().forEach(Values::requiredText);
     }
-    rule.at("operations").items().forEach(operation -> Values.supported(operation, OPERATIONS));
-    Values.supportedIfPresent(rule.at("scope"), Set.of("*", "Cluster", "Namespaced"));
+    rule.operations().forEach(operation -> Values.supported(operation, OPERATIONS));
+    Values.supportedIfPresent(rule.scope(), Set.of("*", "Cluster", "Namespaced"));
+  }
+
+  private static void entries(FieldValue list, String others) {
+    if (list.blank()) {
+      list.required("");
+    } else if (list.size() > 1 && Values.texts(list).contains("*")) {
+      list.invalid("if '*' is present, must not specify other " + others);
+    }
   }
 
   /** Wildcards must not overlap with the other entries. */
-  private static void resources(FieldValue resources) {
+  private static void resources(ListField<FieldValue> resources) {
     var earlier = new HashSet<String>();
     var lastPlain = "";
-    for (var resource : resources.items()) {
+    for (var resource : resources) {
       Values.requiredText(resource);
       var parts = resource.text().split("/", 2);
       if (parts.length == 1) {
@@ -139,9 +152,9 @@ final class Webhooks {
   }
 
   /** Of webhooks, here and of conversions. */
-  static void client(FieldValue client) {
-    var address = client.at("url");
-    var service = client.at("service");
+  static void client(WebhookClientConfigField client) {
+    var address = client.url();
+    var service = client.service();
     if (address.present() == service.present()) {
       client.required("exactly one of url or service is required");
     } else if (address.present()) {
@@ -175,12 +188,12 @@ final class Webhooks {
     }
   }
 
-  private static void service(FieldValue service) {
+  private static void service(ServiceReferenceField service) {
     // Kubernetes confuses the paths of these two.
-    Values.requiredText(service.at("name").shownAs(service.at("namespace")));
-    Values.requiredText(service.at("namespace").shownAs(service.at("name")));
-    port(service.at("port"));
-    var path = service.at("path");
+    Values.requiredText(service.name().shownAs(service.namespace()));
+    Values.requiredText(service.namespace().shownAs(service.name()));
+    port(service.port());
+    var path = service.pathField();
     if (path.blank() || path.is("/")) {
       return;
     }

@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.rules.check;
 
 /** A check of a value. Never throws if the value matches the schema. */
 @FunctionalInterface
-public interface Check {
-  Check NONE = value -> {};
-
-  void on(FieldValue value);
+public interface Check<F extends FieldValue> {
+  void on(F value);
 }

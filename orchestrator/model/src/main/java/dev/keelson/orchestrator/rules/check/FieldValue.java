@@ -27,8 +27,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value in an object with its path, and the list of errors found so far. Reading never fails: absent values are
  * empty, 0 or false. The text of the path is only created for an error.
+ *
+ * <p>The build generates a subclass, called a cursor, for each struct in a built-in kind. It has a method for each
+ * field: {@code deployment.spec().replicas().invalid(...)}. A name that this class already uses gets a suffix, as in
+ * {@code pathField()}. {@code view()} returns the struct's view. {@code of(value)} gives a value the cursor's type,
+ * which also lets structs with common fields share a rule.
  */
-public final class FieldValue {
+public class FieldValue {
   private final @Nullable FieldValue parent;
   /** The name of a field, an index, or a {@link Key}. */
   private final Object step;
@@ -37,7 +42,7 @@ public final class FieldValue {
   private final Release release;
   private final boolean exact;
 
-  private record Key(String text) {}
+  record Key(String text) {}
 
   private FieldValue(
       @Nullable FieldValue parent, Object step, JsonNode node, List<FieldError> errors, Release release,
@@ -48,6 +53,22 @@ public final class FieldValue {
     this.errors = errors;
     this.release = release;
     this.exact = exact;
+  }
+
+  /** A field, an item or an entry of the parent. */
+  protected FieldValue(FieldValue parent, Object step) {
+    this(parent, step, parent.child(step), parent.errors, parent.release, parent.exact);
+  }
+
+  protected FieldValue(JsonNode node, FieldValue place) {
+    this(place.parent, place.step, node, place.errors, place.release, place.exact);
+  }
+
+  private JsonNode child(Object next) {
+    if (next instanceof String field) {
+      return node.path(field);
+    }
+    return next instanceof Key(var key) ? node.path(key) : node.path((Integer) next);
   }
 
   /** A whole object. */
@@ -69,31 +90,48 @@ public final class FieldValue {
     return release.has(feature);
   }
 
+  /** For values that have no cursor, and for names that are only known at run time. */
   public FieldValue at(String field) {
-    return new FieldValue(this, field, node.path(field), errors, release, exact);
-  }
-
-  public FieldValue at(String first, String second) {
-    return at(first).at(second);
-  }
-
-  public FieldValue at(String first, String second, String third) {
-    return at(first).at(second).at(third);
+    return new FieldValue(this, field);
   }
 
   /** An item of a list. */
   public FieldValue at(int index) {
-    return new FieldValue(this, index, node.path(index), errors, release, exact);
+    return new FieldValue(this, index);
   }
 
   /** An entry of a map. */
   public FieldValue key(String key) {
-    return new FieldValue(this, new Key(key), node.path(key), errors, release, exact);
+    return new FieldValue(this, new Key(key));
+  }
+
+  /** An entry of a map whose path Kubernetes writes like a field's: {@code requests.storage}. */
+  public FieldValue dottedKey(String key) {
+    return at(key);
+  }
+
+  /** A path that Kubernetes reports, although the schema has no such field here. */
+  public FieldValue misspelled(String name) {
+    return at(name);
+  }
+
+  /** The same field of another struct, usually the old one. */
+  public FieldValue in(FieldValue struct) {
+    return new FieldValue(struct, step);
+  }
+
+  /** The name of this field in JSON. */
+  public String fieldName() {
+    return step.toString();
+  }
+
+  protected final ListField<FieldValue> scalars(String field) {
+    return new ListField<>(this, field, FieldValue::new);
   }
 
   /** Another value in the same place: the old one, or one that was put together for a check. */
   public FieldValue with(JsonNode value) {
-    return new FieldValue(parent, step, value, errors, release, exact);
+    return new FieldValue(value, this);
   }
 
   /** The items of a list; none where there is no list. */
@@ -314,7 +352,7 @@ public final class FieldValue {
   }
 
   /** Runs a check without reporting its errors. */
-  public boolean passes(Check check) {
+  public boolean passes(Check<FieldValue> check) {
     var found = new ArrayList<FieldError>();
     check.on(new FieldValue(parent, step, node, found, release, exact));
     return found.isEmpty();

@@ -24,13 +24,11 @@ public final class Values {
     }
   }
 
-  /** The named fields of a struct. */
-  public static Change unchanging(String... fields) {
-    return (value, old) -> {
-      for (var field : fields) {
-        unchanged(value.at(field), old.at(field));
-      }
-    };
+  /** Compares each field with that of the old struct. */
+  public static void unchangedFields(FieldValue old, FieldValue... fields) {
+    for (var field : fields) {
+      unchanged(field, field.in(old));
+    }
   }
 
   public static void notNegative(FieldValue number) {

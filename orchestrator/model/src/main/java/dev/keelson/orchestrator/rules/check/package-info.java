@@ -4,7 +4,7 @@
  * <p>Enter at {@link dev.keelson.orchestrator.rules.check.FieldValue}. The only state is the list of errors, which
  * belongs to the request.
  *
- * <p>Must not know: a kind by name.
+ * <p>Must not know: a kind by name, or the generated cursors, which depend on this package.
  */
 @NullMarked
 package dev.keelson.orchestrator.rules.check;

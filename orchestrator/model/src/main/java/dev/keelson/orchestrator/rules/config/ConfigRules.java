@@ -4,27 +4,37 @@ import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED
 
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.KindRules;
+import dev.keelson.orchestrator.rules.fields.core.v1.BindingField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ConfigMapField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EventField;
+import dev.keelson.orchestrator.rules.fields.core.v1.LimitRangeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NamespaceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ResourceQuotaField;
+import dev.keelson.orchestrator.rules.fields.core.v1.SecretField;
 import dev.keelson.orchestrator.value.NameRule;
 
 /** The rules of namespaces, nodes, configuration, limits and events. */
 public final class ConfigRules {
-  public static final KindRules NAMESPACE = KindRules.of(Namespaces::check)
-      .named(NameRule.LABEL).changing(Change.NONE).status(Namespaces::statusChanged).with(PREFIX_RECHECKED);
-  public static final KindRules NODE = KindRules.of(Nodes::created).changing(Nodes::changed).status(Nodes::changed)
+  public static final KindRules<?> NAMESPACE = KindRules.of(NamespaceField::of, Namespaces::check).named(NameRule.LABEL)
+      .changing(Change.none()).status(Namespaces::statusChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> NODE = KindRules.of(NodeField::of, Nodes::created).changing(Nodes::changed)
+      .status(Nodes::changed).with(PREFIX_RECHECKED);
+  public static final KindRules<?> BINDING = KindRules.of(BindingField::of, Nodes::binding);
+  public static final KindRules<?> CONFIG_MAP = KindRules.of(ConfigMapField::of, Maps::configMap)
+      .changing(Maps::configMapChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> SECRET = KindRules.of(SecretField::of, Maps::secret).changing(Maps::secretChanged)
       .with(PREFIX_RECHECKED);
-  public static final KindRules BINDING = KindRules.of(Nodes::binding);
-  public static final KindRules CONFIG_MAP = KindRules.of(Maps::configMap).changing(Maps::configMapChanged)
+  public static final KindRules<?> SERVICE_ACCOUNT = KindRules.NONE.with(PREFIX_RECHECKED);
+  public static final KindRules<?> LIMIT_RANGE = KindRules.of(LimitRangeField::of, LimitRanges::check)
       .with(PREFIX_RECHECKED);
-  public static final KindRules SECRET = KindRules.of(Maps::secret).changing(Maps::secretChanged)
-      .with(PREFIX_RECHECKED);
-  public static final KindRules SERVICE_ACCOUNT = KindRules.NONE.with(PREFIX_RECHECKED);
-  public static final KindRules LIMIT_RANGE = KindRules.of(LimitRanges::check).with(PREFIX_RECHECKED);
-  public static final KindRules RESOURCE_QUOTA =
-      KindRules.of(Quotas::check, Quotas::changed).status(Quotas::statusChanged);
-  public static final KindRules EVENT = KindRules.of(Events::check).withGenericMetadata();
+  public static final KindRules<?> RESOURCE_QUOTA = KindRules.of(ResourceQuotaField::of, Quotas::check, Quotas::changed)
+      .status(Quotas::statusChanged);
+  public static final KindRules<?> EVENT = KindRules.of(EventField::of, Events::check).withGenericMetadata();
 
   /** Of events.k8s.io, after conversion to the core group. */
-  public static final KindRules NEW_EVENT = KindRules.of(Events::checkNew).changing(Events::newChanged);
+  public static final KindRules<?> NEW_EVENT = KindRules.of(EventField::of, Events::checkNew)
+      .changing(Events::newChanged);
 
   private ConfigRules() {}
 }

@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.rules.config;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.EventField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EventSeriesField;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -9,59 +11,61 @@ import java.util.List;
 final class Events {
   private static final int REASON_BYTES_MAX = 128;
   private static final int NOTE_BYTES_MAX = 1024;
-  private static final List<String> FIXED = List.of("involvedObject", "reason", "message", "source", "firstTimestamp",
-      "lastTimestamp", "count", "type", "eventTime", "action", "related", "reportingInstance");
 
   private Events() {}
 
-  static void check(FieldValue event) {
-    check(event, "reportingComponent");
+  static void check(EventField event) {
+    check(event, event.reportingComponent());
   }
 
   /** Events about objects without a namespace belong in default, and those with an eventTime also in kube-system. */
-  private static void check(FieldValue event, String controllerPath) {
-    var space = event.at("metadata", "namespace").text();
-    var about = event.at("involvedObject", "namespace");
-    boolean timed = event.at("eventTime").present();
+  private static void check(EventField event, FieldValue controller) {
+    var space = event.metadata().namespace().text();
+    var about = event.involvedObject().namespace();
+    boolean timed = event.eventTime().present();
     boolean clusterWide = space.isEmpty() || space.equals("default") || (timed && space.equals("kube-system"));
     if (about.blank() ? !clusterWide : !timed && !about.is(space)) {
       about.invalid("does not match event.namespace");
     }
     if (timed) {
-      var controller = event.at(controllerPath).with(event.at("reportingComponent").node());
       Values.requiredText(controller);
       Values.qualifiedName(controller);
-      for (var field : List.of("reportingInstance", "action", "reason")) {
-        Values.requiredText(event.at(field));
-        atMost(event.at(field), REASON_BYTES_MAX);
+      for (var field : List.of(event.reportingInstance(), event.action(), event.reason())) {
+        Values.requiredText(field);
+        atMost(field, REASON_BYTES_MAX);
       }
-      atMost(event.at("message"), NOTE_BYTES_MAX);
+      atMost(event.message(), NOTE_BYTES_MAX);
     }
   }
 
-  static void checkNew(FieldValue event) {
-    check(event, "reportingController");
-    series(event.at("series"));
-    if (!event.at("eventTime").present()) {
-      event.at("eventTime").required("");
+  static void checkNew(EventField event) {
+    check(event, reportingController(event));
+    series(event.series());
+    if (!event.eventTime().present()) {
+      event.eventTime().required("");
     }
-    var type = event.at("type");
+    var type = event.type();
     if (!type.is("Normal") && !type.is("Warning")) {
       type.invalid("", "has invalid value: " + type.text());
     }
-    for (var field : List.of("firstTimestamp", "lastTimestamp", "count", "source")) {
-      if (!event.at(field).blank()) {
-        event.at(field).invalid("", "needs to be unset");
+    for (var field : List.of(event.firstTimestamp(), event.lastTimestamp(), event.count(), event.source())) {
+      if (!field.blank()) {
+        field.invalid("", "needs to be unset");
       }
     }
   }
 
-  private static void series(FieldValue series) {
-    if (series.present() && series.at("count").number() < 2) {
-      series.at("count").invalid("", "should be at least 2");
+  /** The one field that errors call by its name in events.k8s.io. */
+  private static FieldValue reportingController(EventField event) {
+    return event.misspelled("reportingController").with(event.reportingComponent().node());
+  }
+
+  private static void series(EventSeriesField series) {
+    if (series.present() && series.count().number() < 2) {
+      series.count().invalid("", "should be at least 2");
     }
-    if (series.present() && !series.at("lastObservedTime").present()) {
-      series.at("lastObservedTime").required("");
+    if (series.present() && !series.lastObservedTime().present()) {
+      series.lastObservedTime().required("");
     }
   }
 
@@ -71,11 +75,12 @@ final class Events {
     }
   }
 
-  static void newChanged(FieldValue event, FieldValue old) {
-    check(event, "reportingController");
-    series(event.at("series"));
-    FIXED.forEach(field -> Values.unchanged(event.at(field), old.at(field)));
-    Values.unchanged(
-        event.at("reportingController").with(event.at("reportingComponent").node()), old.at("reportingComponent"));
+  static void newChanged(EventField event, EventField old) {
+    check(event, reportingController(event));
+    series(event.series());
+    Values.unchangedFields(old, event.involvedObject(), event.reason(), event.message(), event.source(),
+        event.firstTimestamp(), event.lastTimestamp(), event.count(), event.type(), event.eventTime(), event.action(),
+        event.related(), event.reportingInstance());
+    Values.unchanged(reportingController(event), old.reportingComponent());
   }
 }

@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.rules.config;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.LimitRangeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.LimitRangeItemField;
 import dev.keelson.orchestrator.value.Labels;
 import java.math.BigDecimal;
 import java.util.HashSet;
@@ -15,22 +17,26 @@ import java.util.stream.Stream;
 /** Validates limit ranges: the order of min, default request, default and max for each resource. */
 final class LimitRanges {
   private static final Set<String> TYPES = Set.of("Pod", "Container", "PersistentVolumeClaim");
-  private static final List<String> LISTS = List.of("max", "min", "default", "defaultRequest", "maxLimitRequestRatio");
 
   private LimitRanges() {}
 
-  static void check(FieldValue range) {
+  static void check(LimitRangeField range) {
     var types = new HashSet<String>();
-    for (var limit : range.at("spec", "limits").items()) {
-      type(limit.at("type"));
-      if (!types.add(limit.at("type").text())) {
-        limit.at("type").duplicate();
+    for (var limit : range.spec().limits()) {
+      type(limit.type());
+      if (!types.add(limit.type().text())) {
+        limit.type().duplicate();
       }
       names(limit);
       var resources = new TreeSet<String>();
-      LISTS.forEach(list -> resources.addAll(limit.at(list).keys()));
+      amounts(limit).forEach(list -> resources.addAll(list.keys()));
       resources.forEach(name -> order(limit, name));
     }
+  }
+
+  private static List<FieldValue> amounts(LimitRangeItemField limit) {
+    return List.of(
+        limit.max(), limit.min(), limit.defaultValue(), limit.defaultRequest(), limit.maxLimitRequestRatio());
   }
 
   private static void type(FieldValue type) {
@@ -41,43 +47,44 @@ final class LimitRanges {
     }
   }
 
-  private static void names(FieldValue limit) {
-    var ofPods = Set.of("Pod", "Container").contains(limit.at("type").text());
-    for (var list : LISTS) {
-      if (limit.at("type").is("Pod") && list.startsWith("default")) {
-        if (!limit.at(list).blank()) {
-          limit.at(list).forbidden("may not be specified when `type` is 'Pod'");
+  private static void names(LimitRangeItemField limit) {
+    var ofPods = Set.of("Pod", "Container").contains(limit.type().text());
+    for (var list : amounts(limit)) {
+      if (limit.type().is("Pod") && list.fieldName().startsWith("default")) {
+        if (!list.blank()) {
+          list.forbidden("may not be specified when `type` is 'Pod'");
         }
         continue;
       }
-      for (var name : limit.at(list).keys()) {
+      for (var name : list.keys()) {
         if (ofPods) {
-          Amounts.containerResource(name, limit.at(list).key(name));
+          Amounts.containerResource(name, list.key(name));
         } else {
-          Amounts.resource(name, limit.at(list).key(name));
+          Amounts.resource(name, list.key(name));
         }
       }
     }
-    if (limit.at("type").is("PersistentVolumeClaim") && !limit.at("min").key("storage").present()
-        && !limit.at("max").key("storage").present()) {
-      limit.at("limits").required("either minimum or maximum storage value is required, but neither was provided");
+    if (limit.type().is("PersistentVolumeClaim") && !limit.min().key("storage").present()
+        && !limit.max().key("storage").present()) {
+      limit.misspelled("limits")
+          .required("either minimum or maximum storage value is required, but neither was provided");
     }
   }
 
-  private static void order(FieldValue limit, String name) {
-    var min = limit.at("min").key(name);
-    var max = limit.at("max").key(name);
+  private static void order(LimitRangeItemField limit, String name) {
+    var min = limit.min().key(name);
+    var max = limit.max().key(name);
     // For a pod, defaults are refused whatever their values.
-    var defaults = limit.at("type").is("Pod") ? limit.with(MissingNode.getInstance()) : limit;
-    var initial = defaults.at("default").key(name);
-    var request = defaults.at("defaultRequest").key(name);
+    var defaults = limit.type().is("Pod") ? limit.with(MissingNode.getInstance()) : limit;
+    var initial = defaults.defaultValue().key(name);
+    var request = defaults.defaultRequest().key(name);
     wrongWhenMore(min, max, min, "min value", "max value");
     wrongWhenMore(min, request, request, "min value", "default request value");
     wrongWhenMore(request, max, request, "default request value", "max value");
     wrongWhenMore(request, initial, request, "default request value", "default limit value");
     wrongWhenMore(min, initial, limit.exact() ? min.shownAs(initial) : initial, "min value", "default value");
     wrongWhenMore(initial, max, limit.exact() ? max.shownAs(initial) : initial, "default value", "max value");
-    var ratio = limit.at("maxLimitRequestRatio").key(name);
+    var ratio = limit.maxLimitRequestRatio().key(name);
     Amounts.of(ratio).filter(amount -> amount.amount().compareTo(BigDecimal.ONE) < 0)
         .ifPresent(amount -> ratio.invalid("ratio " + ratio.text() + " is less than 1"));
     if (limit.exact() && Stream.of(min, max, ratio).allMatch(FieldValue::present)) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ConfigMapField;
+import dev.keelson.orchestrator.rules.fields.core.v1.SecretField;
 import dev.keelson.orchestrator.value.Identifiers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +21,9 @@ final class Maps {
 
   private Maps() {}
 
-  static void configMap(FieldValue map) {
-    var data = map.at("data");
-    var binary = map.at("binaryData");
+  static void configMap(ConfigMapField map) {
+    var data = map.data();
+    var binary = map.binaryData();
     var bytes = 0L;
     for (var key : data.keys()) {
       data.key(key).invalidKey(key, Identifiers.configKey(key));
@@ -35,7 +37,7 @@ final class Maps {
       bytes += decodedBytes(binary.key(key));
     }
     if (bytes > BYTES_MAX) {
-      map.at("").tooLong(BYTES_MAX);
+      map.misspelled("").tooLong(BYTES_MAX);
     }
   }
 
@@ -43,8 +45,8 @@ final class Maps {
     return value.text().length() * 3L / 4;
   }
 
-  static void secret(FieldValue secret) {
-    var data = secret.at("data");
+  static void secret(SecretField secret) {
+    var data = secret.data();
     var bytes = 0L;
     for (var key : data.keys()) {
       data.key(key).invalidKey(key, Identifiers.configKey(key));
@@ -53,14 +55,14 @@ final class Maps {
     if (bytes > BYTES_MAX) {
       data.tooLong(BYTES_MAX);
     }
-    typed(secret.at("type").text(), secret);
+    typed(secret.type().text(), secret);
   }
 
-  private static void typed(String type, FieldValue secret) {
-    var data = secret.at("data");
+  private static void typed(String type, SecretField secret) {
+    var data = secret.data();
     switch (type) {
       case "kubernetes.io/service-account-token" ->
-          Values.requiredText(secret.at("metadata", "annotations").key("kubernetes.io/service-account.name"));
+          Values.requiredText(secret.metadata().annotations().key("kubernetes.io/service-account.name"));
       case "kubernetes.io/dockercfg" -> json(data.key(".dockercfg"));
       case "kubernetes.io/dockerconfigjson" -> json(data.key(".dockerconfigjson"));
       case "kubernetes.io/basic-auth" -> {
@@ -103,27 +105,27 @@ final class Maps {
     }
   }
 
-  static void configMapChanged(FieldValue map, FieldValue old) {
-    frozen(map, old, List.of("data", "binaryData"));
+  static void configMapChanged(ConfigMapField map, ConfigMapField old) {
+    frozen(old, map.immutable(), List.of(map.data(), map.binaryData()));
     configMap(map);
   }
 
-  static void secretChanged(FieldValue secret, FieldValue old) {
-    Values.unchanged(secret.at("type"), old.at("type"));
-    frozen(secret, old, List.of("data"));
+  static void secretChanged(SecretField secret, SecretField old) {
+    Values.unchanged(secret.type(), old.type());
+    frozen(old, secret.immutable(), List.of(secret.data()));
     secret(secret);
   }
 
-  private static void frozen(FieldValue map, FieldValue old, List<String> fields) {
-    if (!old.at("immutable").flag()) {
+  private static void frozen(FieldValue old, FieldValue immutable, List<FieldValue> fields) {
+    if (!immutable.in(old).flag()) {
       return;
     }
-    if (!map.at("immutable").flag()) {
-      map.at("immutable").forbidden(FROZEN);
+    if (!immutable.flag()) {
+      immutable.forbidden(FROZEN);
     }
     for (var field : fields) {
-      if (!map.at(field).sameAs(old.at(field)) || !map.at(field).keys().equals(old.at(field).keys())) {
-        map.at(field).forbidden(FROZEN);
+      if (!field.sameAs(field.in(old)) || !field.keys().equals(field.in(old).keys())) {
+        field.forbidden(FROZEN);
       }
     }
   }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.rules.config;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.NamespaceField;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.Set;
 
@@ -10,9 +10,9 @@ final class Namespaces {
 
   private Namespaces() {}
 
-  static void check(FieldValue namespace) {
-    var finalizers = namespace.at("spec", "finalizers");
-    for (var item : finalizers.items()) {
+  static void check(NamespaceField namespace) {
+    var finalizers = namespace.spec().finalizers();
+    for (var item : finalizers) {
       var name = item.text();
       Labels.key(name).forEach(problem -> finalizers.invalid(name, problem));
       if (!name.contains("/") && !LONE_FINALIZERS.contains(name)) {
@@ -21,9 +21,9 @@ final class Namespaces {
     }
   }
 
-  static void statusChanged(FieldValue namespace, FieldValue old) {
-    var phase = namespace.at("status", "Phase").with(namespace.at("status", "phase").node());
-    if (namespace.at("metadata", "deletionTimestamp").present()) {
+  static void statusChanged(NamespaceField namespace, NamespaceField old) {
+    var phase = namespace.status().misspelled("Phase").with(namespace.status().phase().node());
+    if (namespace.metadata().deletionTimestamp().present()) {
       if (!phase.is("Terminating")) {
         phase.invalid("may only be 'Terminating' if `deletionTimestamp` is not empty");
       }

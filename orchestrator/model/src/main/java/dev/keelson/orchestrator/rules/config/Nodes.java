@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.BindingField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.TaintField;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.HashSet;
 import java.util.List;
@@ -17,23 +21,22 @@ final class Nodes {
   private Nodes() {}
 
   /** Kubernetes does not check the swap capacity in writes of the status. */
-  static void created(FieldValue node) {
+  static void created(NodeField node) {
     check(node);
-    var swap = node.at("status", "nodeInfo", "swap").at("capacity");
+    var swap = node.status().nodeInfo().swap().capacity();
     if (node.exact() && swap.present()) {
-      Values.positive(swap.shownAs(node.at("metadata", "nodeSwapStatus", "capacity")));
+      Values.positive(swap.shownAs(node.metadata().misspelled("nodeSwapStatus").misspelled("capacity")));
     }
   }
 
-  static void check(FieldValue node) {
+  static void check(NodeField node) {
     // Kubernetes reports errors of taints under metadata.
-    taints(node.at("metadata", "taints").with(node.at("spec", "taints").node()));
-    for (var list : List.of("capacity", "allocatable")) {
-      var amounts = node.at("status", list);
-      amounts.keys().forEach(name -> Amounts.amount(name, amounts.at(name)));
+    taints(node.spec().taints().movedTo(node.metadata().misspelled("taints")));
+    for (var amounts : List.of(node.status().capacity(), node.status().allocatable())) {
+      amounts.keys().forEach(name -> Amounts.amount(name, amounts.dottedKey(name)));
     }
-    var networks = node.at("spec", "podCIDRs");
-    networks.items().forEach(Addresses::network);
+    var networks = node.spec().podCIDRs();
+    networks.forEach(Addresses::network);
     if (!node.exact()) {
       Values.unique(networks);
     } else if (networks.size() > 2 || (networks.size() == 2 && !isDualStack(networks))) {
@@ -44,53 +47,53 @@ final class Nodes {
     }
   }
 
-  private static boolean isDualStack(FieldValue networks) {
-    return networks.items().stream().allMatch(network -> network.passes(Addresses::network))
+  private static boolean isDualStack(ListField<FieldValue> networks) {
+    return networks.stream().allMatch(network -> network.passes(Addresses::network))
         && networks.at(0).text().contains(":") != networks.at(1).text().contains(":");
   }
 
-  private static void taints(FieldValue taints) {
+  private static void taints(ListField<TaintField> taints) {
     var seen = new HashSet<String>();
-    for (var taint : taints.items()) {
-      Values.qualifiedName(taint.at("key"));
-      var wrong = Labels.value(taint.at("value").text());
+    for (var taint : taints) {
+      Values.qualifiedName(taint.key());
+      var wrong = Labels.value(taint.value().text());
       if (!wrong.isEmpty()) {
-        taint.at("value").invalid(String.join(";", wrong));
+        taint.value().invalid(String.join(";", wrong));
       }
-      Values.oneOf(taint.at("effect"), EFFECTS);
-      if (!seen.add(taint.at("key").text() + " " + taint.at("effect").text())) {
+      Values.oneOf(taint.effect(), EFFECTS);
+      if (!seen.add(taint.key().text() + " " + taint.effect().text())) {
         taint.duplicate("taints must be unique by key and effect pair");
       }
     }
   }
 
-  static void changed(FieldValue node, FieldValue old) {
+  static void changed(NodeField node, NodeField old) {
     check(node);
-    var spec = node.at("spec");
-    var before = old.at("spec");
-    if (!before.at("podCIDRs").blank() && !spec.at("podCIDRs").sameAs(before.at("podCIDRs"))) {
-      spec.at("podCIDRs").forbidden("node updates may not change podCIDR except from \"\" to valid");
+    var spec = node.spec();
+    var before = old.spec();
+    if (!before.podCIDRs().blank() && !spec.podCIDRs().sameAs(before.podCIDRs())) {
+      spec.podCIDRs().forbidden("node updates may not change podCIDR except from \"\" to valid");
     }
-    if (!before.at("providerID").blank() && !spec.at("providerID").is(before.at("providerID").text())) {
-      spec.at("providerID").forbidden("node updates may not change providerID except from \"\" to valid");
+    if (!before.providerID().blank() && !spec.providerID().is(before.providerID().text())) {
+      spec.providerID().forbidden("node updates may not change providerID except from \"\" to valid");
     }
-    if (node.exact() && !spec.at("externalID").is(before.at("externalID").text())) {
-      spec.at("externalID").forbidden("may not be updated");
+    if (node.exact() && !spec.externalID().is(before.externalID().text())) {
+      spec.externalID().forbidden("may not be updated");
     }
     var addresses = new HashSet<String>();
-    for (var address : node.at("status", "addresses").items()) {
-      if (!addresses.add(address.at("type").text() + " " + address.at("address").text())) {
+    for (var address : node.status().addresses()) {
+      if (!addresses.add(address.type().text() + " " + address.address().text())) {
         address.duplicate();
       }
     }
   }
 
   /** A binding names a node. */
-  static void binding(FieldValue binding) {
-    var kind = binding.at("target", "kind");
+  static void binding(BindingField binding) {
+    var kind = binding.target().kind();
     if (!kind.blank() && !kind.is("Node")) {
       kind.with(TextNode.valueOf(kind.text())).unsupported(List.of("Node", "<empty>"));
     }
-    Values.requiredText(binding.at("target", "name"));
+    Values.requiredText(binding.target().name());
   }
 }

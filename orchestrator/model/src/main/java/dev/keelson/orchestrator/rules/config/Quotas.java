@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.rules.config;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ResourceQuotaField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ScopedResourceSelectorRequirementField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,22 +25,22 @@ final class Quotas {
 
   private Quotas() {}
 
-  static void check(FieldValue quota) {
-    var spec = quota.at("spec");
-    amounts(spec.at("hard"));
-    var scopes = spec.at("scopes");
+  static void check(ResourceQuotaField quota) {
+    var spec = quota.spec();
+    amounts(spec.hard());
+    var scopes = spec.scopes();
     var names = Values.texts(scopes);
     names.stream().filter(name -> !SCOPES.contains(name)).forEach(name -> scopes.invalid("unsupported scope"));
-    names.forEach(name -> applied(name, spec.at("hard"), scopes));
+    names.forEach(name -> applied(name, spec.hard(), scopes));
     opposites(scopes, names);
-    var expressions = spec.at("scopeSelector", "matchExpressions");
-    expressions.items().forEach(expression -> expression(expression, expressions));
-    expressions.items().forEach(expression -> applied(expression.at("scopeName").text(), spec.at("hard"),
-        expressions.with(spec.at("scopeSelector").node())));
+    var expressions = spec.scopeSelector().matchExpressions();
+    expressions.forEach(expression -> expression(expression, expressions));
+    expressions.forEach(expression -> applied(expression.scopeName().text(), spec.hard(),
+        expressions.with(spec.scopeSelector().node())));
     opposites(scopes.exact() ? expressions : scopes,
-        expressions.items().stream().map(expression -> expression.at("scopeName").text()).toList());
-    amounts(quota.at("status", "hard"));
-    amounts(quota.at("status", "used"));
+        expressions.stream().map(expression -> expression.scopeName().text()).toList());
+    amounts(quota.status().hard());
+    amounts(quota.status().used());
   }
 
   private static void amounts(FieldValue amounts) {
@@ -68,12 +70,12 @@ final class Quotas {
     }
   }
 
-  private static void expression(FieldValue expression, FieldValue all) {
-    var scope = expression.at("scopeName");
-    var operator = all.at("operator").with(expression.at("operator").node());
-    var values = all.at("values").with(expression.at("values").node());
+  private static void expression(ScopedResourceSelectorRequirementField expression, FieldValue all) {
+    var scope = expression.scopeName();
+    var operator = all.misspelled("operator").with(expression.operator().node());
+    var values = all.misspelled("values").with(expression.values().node());
     if (!SCOPES.contains(scope.text())) {
-      all.at("scopeName").with(scope.node()).invalid("unsupported scope");
+      all.misspelled("scopeName").with(scope.node()).invalid("unsupported scope");
     }
     if (SCOPES.contains(scope.text()) && !OF_ANY_VALUE.contains(scope.text()) && !operator.is("Exists")) {
       operator.invalid("must be 'Exists' when scope is any of ResourceQuotaScopeTerminating,"
@@ -95,15 +97,15 @@ final class Quotas {
     }
   }
 
-  static void changed(FieldValue quota, FieldValue old) {
-    var scopes = quota.at("spec", "scopes");
-    if (!new HashSet<>(Values.texts(scopes)).equals(new HashSet<>(Values.texts(old.at("spec", "scopes"))))) {
+  static void changed(ResourceQuotaField quota, ResourceQuotaField old) {
+    var scopes = quota.spec().scopes();
+    if (!new HashSet<>(Values.texts(scopes)).equals(new HashSet<>(Values.texts(old.spec().scopes())))) {
       scopes.orEmptyMap().invalid(Values.IMMUTABLE);
     }
   }
 
-  static void statusChanged(FieldValue quota, FieldValue old) {
-    amounts(quota.at("status", "hard"));
-    amounts(quota.at("status", "used"));
+  static void statusChanged(ResourceQuotaField quota, ResourceQuotaField old) {
+    amounts(quota.status().hard());
+    amounts(quota.status().used());
   }
 }

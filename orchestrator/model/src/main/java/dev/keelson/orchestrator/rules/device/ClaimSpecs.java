@@ -7,7 +7,16 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.DriverNames;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceClaimConfigurationField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceConstraintField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceRequestField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceSelectorField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceSubRequestField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ExactDeviceRequestField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.OpaqueDeviceConfigurationField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceClaimSpecField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,32 +31,32 @@ final class ClaimSpecs {
 
   private ClaimSpecs() {}
 
-  static void check(FieldValue spec) {
-    var devices = spec.at("devices");
+  static void check(ResourceClaimSpecField spec) {
+    var devices = spec.devices();
     var names = requestNames(spec);
-    Lists.keyed(devices.at("requests"), ITEMS_MAX, "name", ClaimSpecs::request);
-    Lists.bounded(devices.at("constraints"), ITEMS_MAX, constraint -> constraint(constraint, names));
-    Lists.bounded(devices.at("config"), ITEMS_MAX, config -> config(config, names));
+    Lists.keyed(devices.requests(), ITEMS_MAX, DeviceRequestField::name, ClaimSpecs::request);
+    Lists.bounded(devices.constraints(), ITEMS_MAX, constraint -> constraint(constraint, names));
+    Lists.bounded(devices.config(), ITEMS_MAX, config -> config(config, names));
   }
 
   /** Each request, and each of its alternatives as {@code request/alternative}. */
-  static Set<String> requestNames(FieldValue spec) {
+  static Set<String> requestNames(ResourceClaimSpecField spec) {
     var names = new HashSet<String>();
-    for (var request : spec.at("devices", "requests").items()) {
-      var name = request.at("name").text();
+    for (var request : spec.devices().requests()) {
+      var name = request.name().text();
       names.add(name);
-      request.at("firstAvailable").items().forEach(each -> names.add(name + "/" + each.at("name").text()));
+      request.firstAvailable().forEach(each -> names.add(name + "/" + each.name().text()));
     }
     return names;
   }
 
-  private static void request(FieldValue request) {
-    Values.label(request.at("name"));
-    var exactly = request.at("exactly");
-    var alternatives = request.at("firstAvailable");
-    Lists.keyed(alternatives, ALTERNATIVES_MAX, "name", alternative -> {
-      Values.label(alternative.at("name"));
-      demand(alternative);
+  private static void request(DeviceRequestField request) {
+    Values.label(request.name());
+    var exactly = request.exactly();
+    var alternatives = request.firstAvailable();
+    Lists.keyed(alternatives, ALTERNATIVES_MAX, DeviceSubRequestField::name, alternative -> {
+      Values.label(alternative.name());
+      demand(ExactDeviceRequestField.of(alternative));
     });
     if (exactly.present()) {
       demand(exactly);
@@ -60,38 +69,38 @@ final class ClaimSpecs {
   }
 
   /** The fields that an exact request and an alternative have in common. */
-  private static void demand(FieldValue demand) {
-    var deviceClass = demand.at("deviceClassName");
+  private static void demand(ExactDeviceRequestField demand) {
+    var deviceClass = demand.deviceClassName();
     if (deviceClass.blank()) {
       deviceClass.required("");
     } else {
       Values.subdomain(deviceClass);
     }
-    selectors(demand.at("selectors"));
-    var mode = demand.at("allocationMode");
-    var count = demand.at("count");
+    selectors(demand.selectors());
+    var mode = demand.allocationMode();
+    var count = demand.count();
     Values.supported(mode, List.of("All", "ExactCount"));
     if (mode.is("ExactCount")) {
       Values.positive(count);
     } else if (mode.is("All") && count.number() != 0) {
       count.invalid("must not be specified when allocationMode is 'All'");
     }
-    demand.at("tolerations").items().forEach(Taints::toleration);
+    demand.tolerations().forEach(Taints::toleration);
   }
 
-  static void selectors(FieldValue selectors) {
+  static void selectors(ListField<DeviceSelectorField> selectors) {
     Lists.bounded(selectors, ITEMS_MAX, selector -> {
-      if (!selector.at("cel").present()) {
-        selector.at("cel").required("");
+      if (!selector.cel().present()) {
+        selector.cel().required("");
       }
-      DeviceNames.length(selector.at("cel", "expression"), TEXT_BYTES_MAX);
+      DeviceNames.length(selector.cel().expression(), TEXT_BYTES_MAX);
     });
   }
 
-  private static void constraint(FieldValue constraint, Set<String> names) {
-    references(constraint.at("requests"), names);
-    var match = constraint.at("matchAttribute");
-    var distinct = constraint.at("distinctAttribute");
+  private static void constraint(DeviceConstraintField constraint, Set<String> names) {
+    references(constraint.requests(), names);
+    var match = constraint.matchAttribute();
+    var distinct = constraint.distinctAttribute();
     if (match.present() || distinct.present()) {
       DeviceNames.attributeWithDomain(match.present() ? match : distinct);
     } else if (constraint.enabled(Feature.DRA_CONSUMABLE_CAPACITY)) {
@@ -101,12 +110,12 @@ final class ClaimSpecs {
     }
   }
 
-  static void config(FieldValue config, Set<String> names) {
-    references(config.at("requests"), names);
-    opaque(config);
+  static void config(DeviceClaimConfigurationField config, Set<String> names) {
+    references(config.requests(), names);
+    opaque(config.opaque());
   }
 
-  private static void references(FieldValue list, Set<String> names) {
+  private static void references(ListField<FieldValue> list, Set<String> names) {
     Lists.distinct(list, ITEMS_MAX, name -> reference(name, names));
   }
 
@@ -121,11 +130,10 @@ final class ClaimSpecs {
     }
   }
 
-  static void opaque(FieldValue config) {
-    var opaque = config.at("opaque");
+  static void opaque(OpaqueDeviceConfigurationField opaque) {
     if (opaque.present()) {
-      DriverNames.check(opaque.at("driver"));
-      driverData(opaque.at("parameters"));
+      DriverNames.check(opaque.driver());
+      driverData(opaque.parameters());
     } else {
       opaque.required("");
     }

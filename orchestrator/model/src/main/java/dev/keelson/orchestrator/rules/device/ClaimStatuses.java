@@ -3,8 +3,14 @@ package dev.keelson.orchestrator.rules.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.rules.check.DriverNames;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.StatusConditions;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.resource.v1.AllocatedDeviceStatusField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.AllocationResultField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceClaimConfigurationField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceClaimConsumerReferenceField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceClaimField;
+import dev.keelson.orchestrator.rules.meta.StatusConditions;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashSet;
@@ -27,23 +33,23 @@ final class ClaimStatuses {
 
   private ClaimStatuses() {}
 
-  static void changed(FieldValue claim, FieldValue old) {
-    var status = claim.at("status");
-    var allocation = status.at("allocation");
-    var consumers = status.at("reservedFor");
-    Lists.keyed(consumers, CONSUMERS_MAX, "uid",
-        consumer -> Stream.of("resource", "name", "uid").map(consumer::at).forEach(Values::requiredText));
-    devices(status.at("devices"), allocation);
+  static void changed(ResourceClaimField claim, ResourceClaimField old) {
+    var status = claim.status();
+    var allocation = status.allocation();
+    var consumers = status.reservedFor();
+    Lists.keyed(consumers, CONSUMERS_MAX, ResourceClaimConsumerReferenceField::uid,
+        consumer -> Stream.of(consumer.resource(), consumer.name(), consumer.uid()).forEach(Values::requiredText));
+    devices(status.devices(), allocation);
     if (!consumers.blank() && !allocation.present()) {
       consumers.forbidden("may not be specified when `allocated` is not set");
-    } else if (claim.at("metadata", "deletionTimestamp").present()
-        && !nodes(old.at("status", "reservedFor")).containsAll(nodes(consumers))) {
+    } else if (claim.metadata().deletionTimestamp().present()
+        && !nodes(old.status().reservedFor()).containsAll(nodes(consumers))) {
       consumers.forbidden("new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
     }
-    if (allocation.present() && old.at("status", "allocation").present()) {
-      Values.unchanged(allocation, old.at("status", "allocation"));
+    if (allocation.present() && old.status().allocation().present()) {
+      Values.unchanged(allocation, old.status().allocation());
     } else if (allocation.present()) {
-      allocation(allocation, ClaimSpecs.requestNames(claim.at("spec")));
+      allocation(allocation, ClaimSpecs.requestNames(claim.spec()));
     }
   }
 
@@ -51,53 +57,53 @@ final class ClaimStatuses {
     return list.node().valueStream().collect(Collectors.toSet());
   }
 
-  private static void allocation(FieldValue allocation, Set<String> requests) {
-    Lists.bounded(allocation.at("devices", "results"), ClaimSpecs.ITEMS_MAX, result -> {
-      ClaimSpecs.reference(result.at("request"), requests);
-      identity(result);
-      Devices.bindingConditions(result);
+  private static void allocation(AllocationResultField allocation, Set<String> requests) {
+    Lists.bounded(allocation.devices().results(), ClaimSpecs.ITEMS_MAX, result -> {
+      ClaimSpecs.reference(result.request(), requests);
+      identity(AllocatedDeviceStatusField.of(result));
+      Devices.bindingConditions(result.bindingConditions(), result.bindingFailureConditions());
     });
     // Those of the classes, and those of the claim.
-    Lists.bounded(allocation.at("devices", "config"), 2 * ClaimSpecs.ITEMS_MAX, config -> {
-      Values.oneOf(config.at("source"), List.of("FromClaim", "FromClass"));
-      ClaimSpecs.config(config, requests);
+    Lists.bounded(allocation.devices().config(), 2 * ClaimSpecs.ITEMS_MAX, config -> {
+      Values.oneOf(config.source(), List.of("FromClaim", "FromClass"));
+      ClaimSpecs.config(DeviceClaimConfigurationField.of(config), requests);
     });
-    if (allocation.at("nodeSelector").present()) {
-      Scheduling.nodeSelector(allocation.at("nodeSelector"));
+    if (allocation.nodeSelector().present()) {
+      Scheduling.nodeSelector(allocation.nodeSelector());
     }
   }
 
-  private static void identity(FieldValue device) {
-    DriverNames.check(device.at("driver"));
-    DeviceNames.pool(device.at("pool"));
-    Values.label(device.at("device"));
-    var share = device.at("shareID");
+  private static void identity(AllocatedDeviceStatusField device) {
+    DriverNames.check(device.driver());
+    DeviceNames.pool(device.pool());
+    Values.label(device.device());
+    var share = device.shareID();
     if (share.present() && !SHARE_ID.matcher(share.text()).matches()) {
       share.invalid("uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase"
           + " hexadecimal characters");
     }
   }
 
-  private static void devices(FieldValue devices, FieldValue allocation) {
-    var allocated = DeviceIds.allocated(allocation.node());
-    for (var device : devices.items()) {
+  private static void devices(ListField<AllocatedDeviceStatusField> devices, AllocationResultField allocation) {
+    var allocated = DeviceIds.allocated(allocation.view());
+    for (var device : devices) {
       identity(device);
-      if (!allocated.contains(DeviceIds.of(device.node()))) {
+      if (!allocated.contains(DeviceIds.of(device.view()))) {
         device.invalid("must be an allocated device in the claim");
       }
-      Lists.limit(device.at("conditions"), CONDITIONS_MAX);
-      StatusConditions.check(device.at("conditions"));
-      if (device.at("data").present()) {
-        ClaimSpecs.driverData(device.at("data"));
+      Lists.limit(device.conditions(), CONDITIONS_MAX);
+      StatusConditions.check(device.conditions());
+      if (device.data().present()) {
+        ClaimSpecs.driverData(device.data());
       }
-      var network = device.at("networkData");
-      DeviceNames.length(network.at("interfaceName"), INTERFACE_BYTES_MAX);
-      DeviceNames.length(network.at("hardwareAddress"), HARDWARE_ADDRESS_BYTES_MAX);
-      Lists.distinct(network.at("ips"), ADDRESSES_MAX, ClaimStatuses::interfaceAddress);
+      var network = device.networkData();
+      DeviceNames.length(network.interfaceName(), INTERFACE_BYTES_MAX);
+      DeviceNames.length(network.hardwareAddress(), HARDWARE_ADDRESS_BYTES_MAX);
+      Lists.distinct(network.ips(), ADDRESSES_MAX, ClaimStatuses::interfaceAddress);
     }
     var seen = new HashSet<String>();
-    devices.items().stream().filter(device -> !seen.add(DeviceIds.of(device.node())))
-        .forEach(device -> device.at("deviceID").duplicate(device.node()));
+    devices.stream().filter(device -> !seen.add(DeviceIds.of(device.view())))
+        .forEach(device -> device.misspelled("deviceID").duplicate(device.node()));
   }
 
   private static void interfaceAddress(FieldValue address) {

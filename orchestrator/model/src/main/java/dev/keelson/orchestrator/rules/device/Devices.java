@@ -2,7 +2,13 @@ package dev.keelson.orchestrator.rules.device;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.check.MapField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.resource.v1.CounterField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceAttributeField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceCounterConsumptionField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceField;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.SemanticVersion;
 import java.util.Set;
@@ -19,45 +25,49 @@ final class Devices {
 
   private Devices() {}
 
-  static void check(FieldValue device) {
-    Values.label(device.at("name"));
-    var attributes = device.at("attributes");
-    var capacities = device.at("capacity");
+  static void check(DeviceField device) {
+    Values.label(device.name());
+    var attributes = device.attributes();
+    var capacities = device.capacity();
     int entries = attributes.size() + capacities.size();
     if (entries > ENTRIES_MAX) {
       device.invalid(IntNode.valueOf(entries),
           "the total number of attributes and capacities must not exceed " + ENTRIES_MAX);
     }
     for (var name : attributes.keys()) {
-      DeviceNames.attribute(name, entry(attributes, name));
-      attribute(entry(attributes, name));
+      var attribute = attributes.key(name).shownAs(place(attributes, name));
+      DeviceNames.attribute(name, attribute);
+      attribute(attribute);
     }
     for (var name : capacities.keys()) {
-      DeviceNames.attribute(name, entry(capacities, name));
-      RequestPolicies.check(entry(capacities, name), device.at("allowMultipleAllocations").flag());
+      var capacity = capacities.key(name).shownAs(place(capacities, name));
+      DeviceNames.attribute(name, capacity);
+      RequestPolicies.check(capacity, device.allowMultipleAllocations().flag());
     }
-    Lists.bounded(device.at("taints"), TAINTS_MAX, Taints::taint);
-    Lists.keyed(device.at("consumesCounters"), CONSUMPTIONS_MAX, "counterSet", each -> counters(each, "counterSet"));
-    bindingConditions(device);
+    Lists.bounded(device.taints(), TAINTS_MAX, Taints::taint);
+    Lists.keyed(device.consumesCounters(), CONSUMPTIONS_MAX, DeviceCounterConsumptionField::counterSet,
+        each -> counters(each.counterSet(), each.counters()));
+    bindingConditions(device.bindingConditions(), device.bindingFailureConditions());
   }
 
   /** Errors leave out the middle of a key that is too long to be valid. */
-  private static FieldValue entry(FieldValue map, String key) {
+  private static FieldValue place(FieldValue map, String key) {
     if (key.length() <= KEY_LENGTH_MAX) {
       return map.key(key);
     }
     var start = key.substring(0, KEY_LENGTH_MAX / 2 - 1) + "...";
-    return map.key(key).shownAs(map.key(start + key.substring(key.length() - KEY_LENGTH_MAX + start.length())));
+    return map.key(start + key.substring(key.length() - KEY_LENGTH_MAX + start.length()));
   }
 
-  private static void attribute(FieldValue attribute) {
-    var version = attribute.at("version");
-    DeviceNames.length(attribute.at("string"), VALUE_BYTES_MAX);
+  private static void attribute(DeviceAttributeField attribute) {
+    var version = attribute.version();
+    DeviceNames.length(attribute.string(), VALUE_BYTES_MAX);
     if (version.present() && !isVersion(version.text())) {
       version.invalid("must be a string compatible with semver.org spec 2.0.0");
     }
     DeviceNames.length(version, VALUE_BYTES_MAX);
-    long values = Stream.of("int", "bool", "string", "version").filter(type -> attribute.at(type).present()).count();
+    long values = Stream.of(attribute.intValue(), attribute.bool(), attribute.string(), attribute.version())
+        .filter(FieldValue::present).count();
     if (values == 0) {
       attribute.required("exactly one value must be specified");
     } else if (values > 1) {
@@ -75,27 +85,23 @@ final class Devices {
   }
 
   /** A set of counters that a slice offers, or that a device consumes. */
-  static void counters(FieldValue set, String nameField) {
-    var name = set.at(nameField);
+  static void counters(FieldValue name, MapField<CounterField> counters) {
     if (name.blank()) {
       name.required("");
     } else {
       Values.label(name);
     }
-    var counters = set.at("counters");
     Values.requiredText(counters);
     Lists.limit(counters, ENTRIES_MAX);
     counters.keys().forEach(key -> counters.invalidKey(key, Names.label(key)));
   }
 
   /** Of a device, or of its copy in an allocation. */
-  static void bindingConditions(FieldValue device) {
-    var ready = device.at("bindingConditions");
-    var failed = device.at("bindingFailureConditions");
+  static void bindingConditions(ListField<FieldValue> ready, ListField<FieldValue> failed) {
     Lists.distinct(ready, BINDING_CONDITIONS_MAX, Values::qualifiedName);
     Lists.distinct(failed, BINDING_CONDITIONS_MAX, Values::qualifiedName);
     var types = Set.copyOf(Values.texts(ready));
-    failed.items().stream().filter(type -> types.contains(type.text()))
+    failed.stream().filter(type -> types.contains(type.text()))
         .forEach(type -> type.invalid("bindingFailureConditions must not overlap with bindingConditions"));
     if (ready.blank() && !failed.blank()) {
       ready.orEmptyMap().invalid("bindingConditions are required to use bindingFailureConditions");

@@ -2,6 +2,9 @@ package dev.keelson.orchestrator.rules.device;
 
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.CapacityRequestPolicyRangeField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceCapacityField;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 
@@ -11,11 +14,11 @@ final class RequestPolicies {
 
   private RequestPolicies() {}
 
-  static void check(FieldValue capacity, boolean shared) {
-    var policy = capacity.at("requestPolicy");
-    var values = policy.at("validValues");
-    var range = policy.at("validRange");
-    var usual = policy.at("default");
+  static void check(DeviceCapacityField capacity, boolean shared) {
+    var policy = capacity.requestPolicy();
+    var values = policy.validValues();
+    var range = policy.validRange();
+    var usual = policy.defaultValue();
     if (policy.present() && !shared) {
       policy.forbidden("allowMultipleAllocations must be true");
     } else if (!values.blank() && range.present()) {
@@ -24,27 +27,27 @@ final class RequestPolicies {
     } else if ((!values.blank() || range.present()) && !usual.present()) {
       usual.required("required when " + (range.present() ? "validRange" : "validValues") + " is defined");
     } else if (range.present()) {
-      range(range, range.at("default").with(usual.node()), capacity.at("value"));
+      range(range, range.misspelled("default").with(usual.node()), capacity.value());
     } else if (!values.blank()) {
-      values(values, usual, capacity.at("value"));
+      values(values, usual, capacity.value());
     }
   }
 
-  private static void values(FieldValue values, FieldValue usual, FieldValue total) {
+  private static void values(ListField<FieldValue> values, FieldValue usual, FieldValue total) {
     for (int i = 1; i < values.size(); i++) {
       if (Amounts.compare(values.at(i - 1), values.at(i)) > 0) {
         values.at(i).invalid("values must be sorted in ascending order");
       }
     }
     Lists.distinct(values, VALUES_MAX, value -> atMost(value, total, "option is larger than capacity value"));
-    if (values.items().stream().noneMatch(value -> Amounts.compare(value, usual) == 0)) {
+    if (values.stream().noneMatch(value -> Amounts.compare(value, usual) == 0)) {
       values.invalid(usual.text(), "default value is not valid according to the requestPolicy");
     }
   }
 
-  private static void range(FieldValue range, FieldValue usual, FieldValue total) {
-    var min = range.at("min");
-    var max = range.at("max");
+  private static void range(CapacityRequestPolicyRangeField range, FieldValue usual, FieldValue total) {
+    var min = range.min();
+    var max = range.max();
     if (!min.present()) {
       min.required("required when validRange is defined");
       return;
@@ -56,8 +59,8 @@ final class RequestPolicies {
     atMost(max.with(min.node()), max, "min is larger than max");
     atMost(max, total, "max is larger than capacity value");
     atMost(usual, max, "default is more than max");
-    Amounts.of(min).filter(_ -> range.at("step").present())
-        .ifPresent(first -> steps(range.at("step"), first, List.of(usual, max), total));
+    Amounts.of(min).filter(_ -> range.step().present())
+        .ifPresent(first -> steps(range.step(), first, List.of(usual, max), total));
   }
 
   private static void steps(FieldValue step, Quantity min, List<FieldValue> reached, FieldValue total) {

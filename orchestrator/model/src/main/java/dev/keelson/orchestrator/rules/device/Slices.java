@@ -4,9 +4,13 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import dev.keelson.orchestrator.rules.check.DriverNames;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.resource.v1.CounterSetField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceField;
+import dev.keelson.orchestrator.rules.fields.resource.v1.ResourceSliceSpecField;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The spec of a ResourceSlice: its pool, and the nodes that can reach its devices. */
 final class Slices {
@@ -14,8 +18,6 @@ final class Slices {
   /** If one of them has taints or consumes counters. */
   private static final int ADVANCED_DEVICES_MAX = 64;
   private static final int COUNTER_SETS_MAX = 8;
-  private static final List<String> OF_DEVICES = List.of("nodeName", "nodeSelector", "allNodes");
-  private static final String PER_DEVICE = "perDeviceNodeSelection";
   private static final String ONE_OF_SLICE =
       "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
   private static final String IF_PER_DEVICE = "`perDeviceNodeSelection` is set to true in the ResourceSlice spec";
@@ -24,61 +26,62 @@ final class Slices {
 
   private Slices() {}
 
-  static void check(FieldValue spec) {
-    DriverNames.check(spec.at("driver"));
-    DeviceNames.pool(spec.at("pool", "name"));
-    Values.positive(spec.at("pool", "resourceSliceCount"));
-    if (spec.at("pool", "generation").number() < 0) {
-      spec.at("pool", "generation").invalid("must be greater than or equal to zero");
+  static void check(ResourceSliceSpecField spec) {
+    DriverNames.check(spec.driver());
+    DeviceNames.pool(spec.pool().name());
+    Values.positive(spec.pool().resourceSliceCount());
+    if (spec.pool().generation().number() < 0) {
+      spec.pool().generation().invalid("must be greater than or equal to zero");
     }
     nodeSelection(spec, ONE_OF_SLICE, ONE_OF_SLICE + ", but multiple fields are set");
-    var devices = spec.at("devices");
-    if (!devices.blank() && !spec.at("sharedCounters").blank()) {
+    var devices = spec.devices();
+    if (!devices.blank() && !spec.sharedCounters().blank()) {
       spec.invalid("", "only one of `sharedCounters` or `devices` is allowed");
     }
-    boolean advanced = devices.items().stream()
-        .anyMatch(device -> !device.at("taints").blank() || !device.at("consumesCounters").blank());
-    Lists.keyed(devices, advanced ? ADVANCED_DEVICES_MAX : DEVICES_MAX, "name", device -> {
+    boolean advanced = devices.stream()
+        .anyMatch(device -> !device.taints().blank() || !device.consumesCounters().blank());
+    Lists.keyed(devices, advanced ? ADVANCED_DEVICES_MAX : DEVICES_MAX, DeviceField::name, device -> {
       Devices.check(device);
-      if (spec.at(PER_DEVICE).flag()) {
-        nodeSelection(device, ONE_OF_DEVICE, ONE_OF_DEVICE);
-      } else if (OF_DEVICES.stream().anyMatch(field -> device.at(field).present())) {
+      if (spec.perDeviceNodeSelection().flag()) {
+        nodeSelection(ResourceSliceSpecField.of(device), ONE_OF_DEVICE, ONE_OF_DEVICE);
+      } else if (Stream.of(device.nodeName(), device.nodeSelector(), device.allNodes()).anyMatch(FieldValue::present)) {
         device.invalid(NullNode.getInstance(),
             "`nodeName`, `nodeSelector` and `allNodes` can only be set if " + IF_PER_DEVICE);
       }
     });
-    Lists.keyed(spec.at("sharedCounters"), COUNTER_SETS_MAX, "name", set -> Devices.counters(set, "name"));
+    Lists.keyed(spec.sharedCounters(), COUNTER_SETS_MAX, CounterSetField::name,
+        set -> Devices.counters(set.name(), set.counters()));
   }
 
-  static void changed(FieldValue spec, FieldValue old) {
-    Values.unchanged(spec.at("pool", "name"), old.at("pool", "name"));
-    Values.unchanged(spec.at("driver"), old.at("driver"));
-    Values.unchanged(spec.at("nodeName").orEmptyMap(), old.at("nodeName"));
+  static void changed(ResourceSliceSpecField spec, ResourceSliceSpecField old) {
+    Values.unchanged(spec.pool().name(), old.pool().name());
+    Values.unchanged(spec.driver(), old.driver());
+    Values.unchanged(spec.nodeName().orEmptyMap(), old.nodeName());
   }
 
-  /** Of a slice or a device. */
-  private static void nodeSelection(FieldValue owner, String ifNone, String ifSeveral) {
+  /** Of a slice, or of a device, which has the same fields except for perDeviceNodeSelection. */
+  private static void nodeSelection(ResourceSliceSpecField owner, String ifNone, String ifSeveral) {
     var chosen = new ArrayList<String>();
-    var name = owner.at("nodeName");
+    var name = owner.nodeName();
     if (!name.blank()) {
       chosen.add("`nodeName`");
       Values.subdomain(name);
     } else if (name.present()) {
       name.invalid("must be either unset or set to a non-empty string");
     }
-    var selector = owner.at("nodeSelector");
+    var selector = owner.nodeSelector();
     if (selector.present()) {
       chosen.add("`nodeSelector`");
       Scheduling.nodeSelector(selector);
-      if (selector.at("nodeSelectorTerms").size() != 1) {
-        selector.at("nodeSelectorTerms").orEmptyMap().invalid("must have exactly one node selector term");
+      if (selector.nodeSelectorTerms().size() != 1) {
+        selector.nodeSelectorTerms().orEmptyMap().invalid("must have exactly one node selector term");
       }
     }
-    for (var field : List.of("allNodes", PER_DEVICE)) {
-      if (owner.at(field).flag()) {
-        chosen.add("`" + field + "`");
-      } else if (owner.at(field).present()) {
-        owner.at(field).invalid("must be either unset or set to true");
+    for (var field : List.of(owner.allNodes(), owner.perDeviceNodeSelection())) {
+      if (field.flag()) {
+        chosen.add("`" + field.fieldName() + "`");
+      } else if (field.present()) {
+        field.invalid("must be either unset or set to true");
       }
     }
     if (chosen.isEmpty()) {

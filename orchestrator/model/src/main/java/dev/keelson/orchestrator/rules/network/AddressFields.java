@@ -1,6 +1,18 @@
 package dev.keelson.orchestrator.rules.network;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DeploymentField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.CronJobField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EndpointsField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointSliceField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.NetworkPolicyField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.NetworkPolicySpecField;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,23 +27,28 @@ public final class AddressFields {
   /** Outside of the status. */
   public static List<FieldValue> addresses(String kind, FieldValue object) {
     return parseable(switch (kind) {
-      case "Service" -> Stream.concat(items(object.at("spec", "clusterIPs")), items(object.at("spec", "externalIPs")));
-      case "Endpoints" -> items(object.at("subsets"))
-          .flatMap(subset -> Stream.concat(items(subset.at("addresses")), items(subset.at("notReadyAddresses"))))
-          .map(address -> address.at("ip"));
-      case "EndpointSlice" -> items(object.at("endpoints")).flatMap(endpoint -> items(endpoint.at("addresses")));
-      case "Pod" -> ofPod(object.at("spec"));
-      case "PodTemplate" -> ofPod(object.at("template", "spec"));
+      case "Service" -> {
+        var spec = ServiceField.of(object).spec();
+        yield Stream.concat(spec.clusterIPs().stream(), spec.externalIPs().stream());
+      }
+      case "Endpoints" -> EndpointsField.of(object).subsets().stream()
+          .flatMap(subset -> Stream.concat(subset.addresses().stream(), subset.notReadyAddresses().stream()))
+          .map(address -> address.ip());
+      case "EndpointSlice" ->
+          EndpointSliceField.of(object).endpoints().stream().flatMap(endpoint -> endpoint.addresses().stream());
+      case "Pod" -> ofPod(PodField.of(object).spec());
+      case "PodTemplate" -> ofPod(PodTemplateField.of(object).template().spec());
       case "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet" ->
-          ofPod(object.at("spec", "template", "spec"));
-      case "CronJob" -> ofPod(object.at("spec", "jobTemplate").at("spec", "template", "spec"));
+          ofPod(DeploymentField.of(object).spec().template().spec()); // all have their template in this place
+      case "CronJob" -> ofPod(CronJobField.of(object).spec().jobTemplate().spec().template().spec());
       default -> Stream.empty();
     });
   }
 
   public static List<FieldValue> statusAddresses(String kind, FieldValue object) {
     return parseable(switch (kind) {
-      case "Service", "Ingress" -> items(object.at("status", "loadBalancer", "ingress")).map(each -> each.at("ip"));
+      case "Service" -> ServiceField.of(object).status().loadBalancer().ingress().stream().map(each -> each.ip());
+      case "Ingress" -> IngressField.of(object).status().loadBalancer().ingress().stream().map(each -> each.ip());
       default -> Stream.empty();
     });
   }
@@ -39,30 +56,26 @@ public final class AddressFields {
   /** Spaces around a value are kept: only the source ranges of Services allow them. */
   public static List<FieldValue> networks(String kind, FieldValue object) {
     Stream<FieldValue> fields = switch (kind) {
-      case "Service" -> items(object.at("spec", "loadBalancerSourceRanges"));
-      case "Node" -> items(object.at("spec", "podCIDRs"));
-      case "NetworkPolicy" -> Stream.concat(
-          ofPeers(object.at("spec", "ingress"), "from"), ofPeers(object.at("spec", "egress"), "to"));
+      case "Service" -> ServiceField.of(object).spec().loadBalancerSourceRanges().stream();
+      case "Node" -> NodeField.of(object).spec().podCIDRs().stream();
+      case "NetworkPolicy" -> ofPeers(NetworkPolicyField.of(object).spec());
       default -> Stream.empty();
     };
     return fields.filter(field -> IpSyntax.network(field.text().strip()).isEmpty()).toList();
   }
 
-  private static Stream<FieldValue> ofPod(FieldValue spec) {
-    return Stream.concat(
-        items(spec.at("dnsConfig", "nameservers")), items(spec.at("hostAliases")).map(alias -> alias.at("ip")));
+  private static Stream<FieldValue> ofPod(PodSpecField spec) {
+    return Stream.concat(spec.dnsConfig().nameservers().stream(), spec.hostAliases().stream().map(alias -> alias.ip()));
   }
 
-  private static Stream<FieldValue> ofPeers(FieldValue rules, String peers) {
-    return items(rules).flatMap(rule -> items(rule.at(peers))).map(peer -> peer.at("ipBlock"))
-        .flatMap(block -> Stream.concat(Stream.of(block.at("cidr")), items(block.at("except"))));
+  private static Stream<FieldValue> ofPeers(NetworkPolicySpecField spec) {
+    var sources = spec.ingress().stream().flatMap(rule -> rule.from().stream());
+    var destinations = spec.egress().stream().flatMap(rule -> rule.to().stream());
+    return Stream.concat(sources, destinations).map(peer -> peer.ipBlock())
+        .flatMap(block -> Stream.concat(Stream.of(block.cidr()), block.except().stream()));
   }
 
   private static List<FieldValue> parseable(Stream<FieldValue> fields) {
     return fields.filter(field -> field.text().contains(":") && IpSyntax.parse(field.text()).isPresent()).toList();
-  }
-
-  private static Stream<FieldValue> items(FieldValue list) {
-    return list.items().stream();
   }
 }

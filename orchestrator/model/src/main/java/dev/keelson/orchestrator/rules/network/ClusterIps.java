@@ -3,7 +3,9 @@ package dev.keelson.orchestrator.rules.network;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceSpecField;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Set;
@@ -16,26 +18,26 @@ final class ClusterIps {
 
   private ClusterIps() {}
 
-  static void check(FieldValue spec) {
+  static void check(ServiceSpecField spec) {
     check(spec, false);
   }
 
-  static void check(FieldValue spec, boolean wasHeadless) {
-    var addresses = spec.at("clusterIPs");
-    var families = spec.at("ipFamilies");
-    if (spec.at("type").is("ExternalName")) {
+  static void check(ServiceSpecField spec, boolean wasHeadless) {
+    var addresses = spec.clusterIPs();
+    var families = spec.ipFamilies();
+    if (spec.type().is("ExternalName")) {
       return;
     }
-    var first = spec.at("clusterIP");
+    var first = spec.clusterIP();
     if (!addresses.blank() && first.blank()) {
       Consumer<String> error = spec.exact() ? addresses::invalid : addresses::forbidden;
       error.accept("must be empty when `clusterIP` is not specified");
     } else if (!addresses.blank() && !addresses.at(0).is(first.text())) {
       (spec.exact() ? addresses : addresses.at(0)).invalid("first value must match `clusterIP`");
     }
-    families.items().forEach(family -> Values.supported(family, FAMILIES));
+    families.forEach(family -> Values.supported(family, FAMILIES));
     Values.unique(families);
-    Values.supportedIfPresent(spec.at("ipFamilyPolicy"), FAMILY_POLICIES);
+    Values.supportedIfPresent(spec.ipFamilyPolicy(), FAMILY_POLICIES);
     var list = addresses.blank() && !first.blank() ? List.of(first) : addresses.items();
     for (int i = 0; i < list.size(); i++) {
       var address = list.get(i);
@@ -56,9 +58,9 @@ final class ClusterIps {
     }
   }
 
-  private static void family(FieldValue addresses, FieldValue families) {
+  private static void family(ListField<FieldValue> addresses, FieldValue families) {
     if (addresses.exact() && addresses.size() > 1
-        && addresses.items().stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1) {
+        && addresses.stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1) {
       addresses.invalid("may specify no more than one IP for each IP family");
     }
     for (var i = 0; i < Math.min(addresses.size(), families.size()); i++) {
@@ -71,7 +73,7 @@ final class ClusterIps {
     }
   }
 
-  static void changed(FieldValue spec, FieldValue before) {
+  static void changed(ServiceSpecField spec, ServiceSpecField before) {
     addresses(spec, before);
     // A headless Service has no address that a family would have to match.
     if (!spec.exact() || !(Services.headless(spec) || Services.headless(before))) {
@@ -80,26 +82,26 @@ final class ClusterIps {
   }
 
   /** The first address stays; a second may come and go with the policy. */
-  private static void addresses(FieldValue spec, FieldValue before) {
-    var addresses = spec.at("clusterIPs");
-    var first = before.at("clusterIPs").at(0);
+  private static void addresses(ServiceSpecField spec, ServiceSpecField before) {
+    var addresses = spec.clusterIPs();
+    var first = before.clusterIPs().at(0);
     if (!first.blank() && !addresses.at(0).blank() && !addresses.at(0).is(first.text())) {
       addresses.at(0).invalid(addresses.node(), "may not change once set");
     } else if (!first.blank() && addresses.blank()) {
       addresses.at(0).invalid(JsonNodeFactory.instance.arrayNode(), "primary clusterIP can not be unset");
     }
-    var second = before.at("clusterIPs").at(1);
+    var second = before.clusterIPs().at(1);
     if (!second.blank() && !addresses.at(1).blank() && !addresses.at(1).is(second.text())) {
       addresses.at(1).invalid(addresses.node(), "may not change once set");
     }
   }
 
-  private static void families(FieldValue spec, FieldValue before) {
+  private static void families(ServiceSpecField spec, ServiceSpecField before) {
     for (var i = 0; i < 2; i++) {
-      var family = spec.at("ipFamilies").at(i);
-      var old = before.at("ipFamilies").at(i);
+      var family = spec.ipFamilies().at(i);
+      var old = before.ipFamilies().at(i);
       if (!old.blank() && !family.blank() && !family.is(old.text())) {
-        family.invalid(spec.at("ipFamilies").node(), "may not change once set");
+        family.invalid(spec.ipFamilies().node(), "may not change once set");
       }
     }
   }

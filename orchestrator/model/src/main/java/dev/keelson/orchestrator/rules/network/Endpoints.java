@@ -4,7 +4,14 @@ import static dev.keelson.orchestrator.release.Release.V1_33;
 
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.EndpointAddressField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EndpointPortField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EndpointsField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointSliceField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.ForZoneField;
 import dev.keelson.orchestrator.rules.pod.Ports;
 import dev.keelson.orchestrator.value.IpForms;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -25,79 +32,79 @@ final class Endpoints {
 
   private Endpoints() {}
 
-  static void check(FieldValue endpoints) {
-    for (var subset : endpoints.at("subsets").items()) {
-      if (subset.at("addresses").blank() && subset.at("notReadyAddresses").blank()) {
+  static void check(EndpointsField endpoints) {
+    for (var subset : endpoints.subsets()) {
+      if (subset.addresses().blank() && subset.notReadyAddresses().blank()) {
         subset.required("must specify `addresses` or `notReadyAddresses`");
       }
-      subset.at("addresses").items().forEach(Endpoints::address);
-      subset.at("notReadyAddresses").items().forEach(Endpoints::address);
-      subset.at("ports").items().forEach(port -> port(port, subset.at("ports").size() > 1));
+      subset.addresses().forEach(Endpoints::address);
+      subset.notReadyAddresses().forEach(Endpoints::address);
+      subset.ports().forEach(port -> port(port, subset.ports().size() > 1));
     }
   }
 
-  private static void address(FieldValue address) {
-    Addresses.ip(address.at("ip"));
-    if (!address.at("hostname").blank()) {
-      Values.label(address.at("hostname"));
+  private static void address(EndpointAddressField address) {
+    Addresses.ip(address.ip());
+    if (!address.hostname().blank()) {
+      Values.label(address.hostname());
     }
-    if (address.at("nodeName").present()) {
-      Values.subdomain(address.at("nodeName"));
+    if (address.nodeName().present()) {
+      Values.subdomain(address.nodeName());
     }
-    Addresses.notSpecial(address.at("ip"));
-    if (address.release().atLeast(V1_33) && IpSyntax.parse(address.at("ip").text()).isEmpty()) {
-      address.at("ip").invalid("must be a valid IP address");
+    Addresses.notSpecial(address.ip());
+    if (address.release().atLeast(V1_33) && IpSyntax.parse(address.ip().text()).isEmpty()) {
+      address.ip().invalid("must be a valid IP address");
     }
   }
 
-  private static void port(FieldValue port, boolean named) {
-    if (!port.at("name").blank()) {
-      Values.label(port.at("name"));
+  private static void port(EndpointPortField port, boolean named) {
+    if (!port.name().blank()) {
+      Values.label(port.name());
     } else if (named) {
-      port.at("name").required("");
+      port.name().required("");
     }
-    Values.portNumber(port.at("port"));
-    Values.oneOf(port.at("protocol"), Ports.PROTOCOLS);
-    if (port.at("appProtocol").present()) {
-      Values.qualifiedName(port.at("appProtocol"));
+    Values.portNumber(port.port());
+    Values.oneOf(port.protocol(), Ports.PROTOCOLS);
+    if (port.appProtocol().present()) {
+      Values.qualifiedName(port.appProtocol());
     }
   }
 
-  static void slice(FieldValue slice) {
-    slice(slice, slice.at("addressType").text());
+  static void slice(EndpointSliceField slice) {
+    slice(slice, slice.addressType().text());
   }
 
-  private static void slice(FieldValue slice, String type) {
-    Values.oneOf(slice.at("addressType"), ADDRESS_TYPES);
-    var endpoints = slice.at("endpoints");
+  private static void slice(EndpointSliceField slice, String type) {
+    Values.oneOf(slice.addressType(), ADDRESS_TYPES);
+    var endpoints = slice.endpoints();
     if (endpoints.size() > ENDPOINTS_MAX) {
       endpoints.tooMany(ENDPOINTS_MAX);
     } else {
-      endpoints.items().forEach(endpoint -> endpoint(endpoint, type));
+      endpoints.forEach(endpoint -> endpoint(endpoint, type));
     }
-    slicePorts(slice.at("ports"));
+    slicePorts(slice);
   }
 
-  private static void endpoint(FieldValue endpoint, String type) {
-    var addresses = endpoint.at("addresses");
+  private static void endpoint(EndpointField endpoint, String type) {
+    var addresses = endpoint.addresses();
     if (addresses.blank()) {
       addresses.required("must contain at least 1 address");
     } else if (addresses.size() > ADDRESSES_MAX) {
       addresses.tooMany(ADDRESSES_MAX);
     }
-    for (var address : addresses.items()) {
+    for (var address : addresses) {
       address(address, addresses, type);
     }
-    if (endpoint.at("nodeName").present()) {
-      Values.subdomain(endpoint.at("nodeName"));
+    if (endpoint.nodeName().present()) {
+      Values.subdomain(endpoint.nodeName());
     }
-    if (endpoint.at("hostname").present()) {
-      Values.label(endpoint.at("hostname"));
+    if (endpoint.hostname().present()) {
+      Values.label(endpoint.hostname());
     }
-    Values.labels(endpoint.at("deprecatedTopology"));
+    Values.labels(endpoint.deprecatedTopology());
     if (endpoint.release().atLeast(V1_33)) {
-      hints(endpoint.at("hints", "forZones"), Labels::value);
-      hints(endpoint.at("hints", "forNodes"), Names::subdomain);
+      hints(endpoint.hints().forZones(), Labels::value);
+      hints(endpoint.hints().forNodes().as(ForZoneField::new), Names::subdomain);
     }
   }
 
@@ -138,42 +145,43 @@ final class Endpoints {
     }
   }
 
-  private static void slicePorts(FieldValue ports) {
+  private static void slicePorts(EndpointSliceField slice) {
+    var ports = slice.ports();
     if (ports.size() > PORTS_MAX) {
       ports.tooMany(PORTS_MAX);
       return;
     }
     var names = new HashSet<String>();
-    for (var port : ports.items()) {
-      var name = port.at("name");
+    for (var port : ports) {
+      var name = port.name();
       if (!name.blank()) {
         Values.label(name);
       }
       if (!names.add(name.text())) {
         name.duplicate();
       }
-      Values.supported(port.at("protocol"), Ports.PROTOCOLS);
-      if (port.at("appProtocol").present()) {
-        Values.qualifiedName(port.at("appProtocol"));
+      Values.supported(port.protocol(), Ports.PROTOCOLS);
+      if (port.appProtocol().present()) {
+        Values.qualifiedName(port.appProtocol());
       }
     }
   }
 
-  static void sliceChanged(FieldValue slice, FieldValue old) {
+  static void sliceChanged(EndpointSliceField slice, EndpointSliceField old) {
     // The endpoints are not held against a type that cannot change anyway.
-    boolean same = slice.exact() && slice.at("endpoints").node().equals(old.at("endpoints").node());
-    slice(slice, (same ? old : slice).at("addressType").text());
-    Values.unchanged(slice.at("addressType"), old.at("addressType"));
+    boolean same = slice.exact() && slice.endpoints().node().equals(old.endpoints().node());
+    slice(slice, (same ? old : slice).addressType().text());
+    Values.unchanged(slice.addressType(), old.addressType());
   }
 
-  private static void hints(FieldValue hints, Function<String, List<String>> problems) {
+  private static void hints(ListField<ForZoneField> hints, Function<String, List<String>> problems) {
     if (hints.size() > HINTS_MAX) {
       hints.tooMany(HINTS_MAX);
       return;
     }
     var names = new HashSet<String>();
-    for (var hint : hints.items()) {
-      var name = hint.at("name");
+    for (var hint : hints) {
+      var name = hint.name();
       if (!names.add(name.text())) {
         name.duplicate();
       }

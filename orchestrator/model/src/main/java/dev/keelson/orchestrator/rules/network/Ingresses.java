@@ -6,6 +6,13 @@ import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.DomainPaths;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.TypedLocalObjectReferenceField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.HTTPIngressPathField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressBackendField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressClassField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressRuleField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IngressServiceBackendField;
 import dev.keelson.orchestrator.value.Identifiers;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Names;
@@ -21,61 +28,61 @@ final class Ingresses {
 
   private Ingresses() {}
 
-  static void created(FieldValue ingress) {
-    var annotation = ingress.at("metadata", "annotations").key(CLASS_ANNOTATION);
-    var className = ingress.at("spec", "ingressClassName");
+  static void created(IngressField ingress) {
+    var annotation = ingress.metadata().annotations().key(CLASS_ANNOTATION);
+    var className = ingress.spec().ingressClassName();
     if (annotation.present() && className.present() && !className.is(annotation.text())) {
-      annotation.shownAs(ingress.at("annotations", CLASS_ANNOTATION))
+      annotation.shownAs(ingress.misspelled("annotations").dottedKey(CLASS_ANNOTATION))
           .invalid("must match `ingressClassName` when both are specified");
     }
     check(ingress);
   }
 
-  static void check(FieldValue ingress) {
-    var spec = ingress.at("spec");
-    if (spec.at("rules").blank() && !spec.at("defaultBackend").present()) {
-      var shown = spec.exact() ? spec.with(spec.at("rules").orEmptyMap().node()) : spec;
+  static void check(IngressField ingress) {
+    var spec = ingress.spec();
+    if (spec.rules().blank() && !spec.defaultBackend().present()) {
+      var shown = spec.exact() ? spec.with(spec.rules().orEmptyMap().node()) : spec;
       shown.invalid("either `defaultBackend` or `rules` must be specified");
     }
-    if (spec.at("defaultBackend").present()) {
-      backend(spec.at("defaultBackend"));
+    if (spec.defaultBackend().present()) {
+      backend(spec.defaultBackend());
     }
-    spec.at("rules").items().forEach(Ingresses::rule);
-    for (var entry : spec.at("tls").items()) {
-      if (entry.release().atLeast(V1_33) && !entry.at("secretName").blank()) {
-        Values.subdomain(entry.at("secretName"));
+    spec.rules().forEach(Ingresses::rule);
+    for (var entry : spec.tls()) {
+      if (entry.release().atLeast(V1_33) && !entry.secretName().blank()) {
+        Values.subdomain(entry.secretName());
       }
-      for (var host : entry.at("hosts").items()) {
+      for (var host : entry.hosts()) {
         host.invalid(host.text().contains("*") ? Names.wildcardSubdomain(host.text()) : Names.subdomain(host.text()));
       }
     }
-    if (spec.at("ingressClassName").present()) {
-      Values.subdomain(spec.at("ingressClassName"));
+    if (spec.ingressClassName().present()) {
+      Values.subdomain(spec.ingressClassName());
     }
   }
 
-  private static void rule(FieldValue rule) {
-    var host = rule.at("host");
+  private static void rule(IngressRuleField rule) {
+    var host = rule.host();
     if (!host.blank()) {
       if (IpSyntax.parse(host.text()).isPresent()) {
         host.invalid("must be a DNS name, not an IP address");
       }
       host.invalid(host.text().contains("*") ? Names.wildcardSubdomain(host.text()) : Names.subdomain(host.text()));
     }
-    var http = rule.at("http");
-    if (http.present() && http.at("paths").blank()) {
-      http.at("paths").required("");
+    var http = rule.http();
+    if (http.present() && http.paths().blank()) {
+      http.paths().required("");
     }
-    http.at("paths").items().forEach(Ingresses::path);
+    http.paths().forEach(Ingresses::path);
   }
 
-  private static void path(FieldValue place) {
-    var path = place.at("path");
-    var type = place.at("pathType");
+  private static void path(HTTPIngressPathField place) {
+    var path = place.pathField();
+    var type = place.pathType();
     if (place.exact() ? !type.present() : type.blank()) {
       type.required("pathType must be specified");
       if (!place.exact()) {
-        backend(place.at("backend"));
+        backend(place.backend());
       }
       return;
     }
@@ -88,7 +95,7 @@ final class Ingresses {
       }
       default -> type.unsupported(PATH_TYPES);
     }
-    backend(place.at("backend"));
+    backend(place.backend());
   }
 
   private static void wellFormed(FieldValue path) {
@@ -107,9 +114,9 @@ final class Ingresses {
     }
   }
 
-  private static void backend(FieldValue backend) {
-    var service = backend.at("service");
-    var resource = backend.at("resource");
+  private static void backend(IngressBackendField backend) {
+    var service = backend.service();
+    var resource = backend.resource();
     if (service.present() && resource.present()) {
       backend.invalid("", "cannot set both resource and service backends");
     } else if (resource.present()) {
@@ -123,11 +130,11 @@ final class Ingresses {
     }
   }
 
-  private static void reference(FieldValue reference) {
-    if (reference.release().atLeast(V1_33) && reference.at("apiGroup").present()) {
-      Values.subdomain(reference.at("apiGroup"));
+  private static void reference(TypedLocalObjectReferenceField reference) {
+    if (reference.release().atLeast(V1_33) && reference.apiGroup().present()) {
+      Values.subdomain(reference.apiGroup());
     }
-    for (var part : List.of(reference.at("kind"), reference.at("name"))) {
+    for (var part : List.of(reference.kind(), reference.name())) {
       Values.requiredText(part);
       if (reference.exact()) {
         part.invalid(Names.pathSegment(part.text()));
@@ -136,16 +143,16 @@ final class Ingresses {
   }
 
   /** @param whole where errors of the port's name and number together are reported */
-  private static void service(FieldValue service, FieldValue whole) {
-    if (service.at("name").blank()) {
-      service.at("name").required("");
+  private static void service(IngressServiceBackendField service, FieldValue whole) {
+    if (service.name().blank()) {
+      service.name().required("");
     } else if (service.enabled(Feature.RELAXED_SERVICE_NAME_VALIDATION)) {
-      Values.label(service.at("name"));
+      Values.label(service.name());
     } else {
-      service.at("name").invalid(Names.oldLabel(service.at("name").text()));
+      service.name().invalid(Names.oldLabel(service.name().text()));
     }
-    var name = service.at("port", "name");
-    var number = service.at("port", "number");
+    var name = service.port().name();
+    var number = service.port().numberField();
     if (!name.blank() && number.number() != 0) {
       whole.invalid("", "cannot set both port name & port number");
     } else if (!name.blank()) {
@@ -157,22 +164,22 @@ final class Ingresses {
     }
   }
 
-  static void statusChanged(FieldValue ingress, FieldValue old) {
+  static void statusChanged(IngressField ingress, IngressField old) {
     if (ingress.exact()) {
-      ingress.at("status", "loadBalancer", "ingress").items().forEach(Services::balancerEntry);
+      ingress.status().loadBalancer().ingress().forEach(entry -> Services.balancerEntry(entry.ip(), entry.hostname()));
     }
   }
 
-  static void ingressClass(FieldValue ingressClass) {
-    var controller = ingressClass.at("spec", "controller");
+  static void ingressClass(IngressClassField ingressClass) {
+    var controller = ingressClass.spec().controller();
     DomainPaths.check(controller);
     if (controller.text().length() > CONTROLLER_CHARACTERS_MAX) {
       controller.tooLong(CONTROLLER_CHARACTERS_MAX);
     }
-    var parameters = ingressClass.at("spec", "parameters");
+    var parameters = ingressClass.spec().parameters();
     if (parameters.present()) {
-      reference(parameters);
-      scope(parameters.at("scope"), parameters.at("namespace"));
+      reference(TypedLocalObjectReferenceField.of(parameters));
+      scope(parameters.scope(), parameters.namespace());
     }
   }
 
@@ -187,7 +194,7 @@ final class Ingresses {
     }
   }
 
-  static void ingressClassChanged(FieldValue ingressClass, FieldValue old) {
-    Values.unchanged(ingressClass.at("spec", "controller"), old.at("spec", "controller"));
+  static void ingressClassChanged(IngressClassField ingressClass, IngressClassField old) {
+    Values.unchanged(ingressClass.spec().controller(), old.spec().controller());
   }
 }

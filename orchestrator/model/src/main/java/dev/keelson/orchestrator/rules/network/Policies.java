@@ -4,40 +4,45 @@ import static dev.keelson.orchestrator.release.Release.V1_33;
 
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IPBlockField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.NetworkPolicyField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.NetworkPolicyPeerField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.NetworkPolicyPortField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.rules.pod.Ports;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Validates network policies. */
 final class Policies {
   private Policies() {}
 
-  static void check(FieldValue policy) {
-    var spec = policy.at("spec");
-    LabelSelectors.check(spec.at("podSelector"));
-    for (var rule : spec.at("ingress").items()) {
-      rule.at("ports").items().forEach(Policies::port);
-      rule.at("from").items().forEach(Policies::peer);
+  static void check(NetworkPolicyField policy) {
+    var spec = policy.spec();
+    LabelSelectors.check(spec.podSelector());
+    for (var rule : spec.ingress()) {
+      rule.ports().forEach(Policies::port);
+      rule.from().forEach(Policies::peer);
     }
-    for (var rule : spec.at("egress").items()) {
-      rule.at("ports").items().forEach(Policies::port);
-      rule.at("to").items().forEach(Policies::peer);
+    for (var rule : spec.egress()) {
+      rule.ports().forEach(Policies::port);
+      rule.to().forEach(Policies::peer);
     }
-    var types = spec.at("policyTypes");
+    var types = spec.policyTypes();
     if (types.size() > 2) {
       types.invalid("may not specify more than two policyTypes");
     } else {
-      types.items().forEach(type -> Values.supported(type,
+      types.forEach(type -> Values.supported(type,
           type.release().atLeast(V1_33) ? List.of("Ingress", "Egress") : List.of("Egress", "Ingress")));
     }
   }
 
-  private static void port(FieldValue port) {
-    Values.supportedIfPresent(port.at("protocol"), port.exact() ? List.of("TCP", "UDP", "SCTP") : Ports.PROTOCOLS);
-    var number = port.at("port");
-    var end = port.at("endPort");
+  private static void port(NetworkPolicyPortField port) {
+    Values.supportedIfPresent(port.protocol(), port.exact() ? List.of("TCP", "UDP", "SCTP") : Ports.PROTOCOLS);
+    var number = port.port();
+    var end = port.endPort();
     if (number.present()) {
       Ports.numberOrName(number);
     }
@@ -61,10 +66,9 @@ final class Policies {
     Values.portNumber(end);
   }
 
-  private static void peer(FieldValue peer) {
-    var block = peer.at("ipBlock");
-    var selectors = List.of("podSelector",
-        "namespaceSelector").stream().map(peer::at).filter(FieldValue::present).toList();
+  private static void peer(NetworkPolicyPeerField peer) {
+    var block = peer.ipBlock();
+    var selectors = Stream.of(peer.podSelector(), peer.namespaceSelector()).filter(FieldValue::present).toList();
     selectors.forEach(LabelSelectors::check);
     if (block.present()) {
       block(block);
@@ -76,8 +80,8 @@ final class Policies {
     }
   }
 
-  private static void block(FieldValue block) {
-    var network = block.at("cidr");
+  private static void block(IPBlockField block) {
+    var network = block.cidr();
     if (network.blank()) {
       network.required("");
       return;
@@ -87,7 +91,7 @@ final class Policies {
     if (!problems.isEmpty() && block.exact()) {
       return;
     }
-    for (var part : block.at("except").items()) {
+    for (var part : block.except()) {
       Addresses.network(part);
       var right = problems.isEmpty() && IpSyntax.network(part.text()).isEmpty();
       if (right && !IpSyntax.contains(network.text(), part.text())) {

@@ -5,9 +5,12 @@ import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.networking.v1.IPAddressField;
+import dev.keelson.orchestrator.rules.fields.networking.v1.ServiceCIDRField;
 import dev.keelson.orchestrator.value.IpForms;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Names;
+import java.util.stream.Stream;
 
 /** Validates the addresses that services have, and the networks that they are from. */
 final class ServiceAddresses {
@@ -15,40 +18,36 @@ final class ServiceAddresses {
 
   private ServiceAddresses() {}
 
-  static void address(FieldValue address) {
-    var owner = address.at("spec", "parentRef");
+  static void address(IPAddressField address) {
+    var owner = address.spec().parentRef();
     if (!owner.present()) {
       owner.required("");
       return;
     }
-    for (var field : new String[] {"resource", "name"}) {
-      if (owner.at(field).blank()) {
-        owner.at(field).required("");
-      }
+    Values.requiredText(owner.resource());
+    Values.requiredText(owner.name());
+    if (!owner.group().blank()) {
+      Values.subdomain(owner.group());
     }
-    for (var field : new String[] {"group", "resource", "name", "namespace"}) {
-      if (!owner.at(field).blank()) {
-        var text = owner.at(field).text();
-        owner.at(field).invalid(field.equals("group") ? Names.subdomain(text) : Names.pathSegment(text));
-      }
-    }
+    Stream.of(owner.resource(), owner.name(), owner.namespace()).filter(field -> !field.blank())
+        .forEach(field -> field.invalid(Names.pathSegment(field.text())));
   }
 
-  static void addressChanged(FieldValue address, FieldValue old) {
-    Values.unchanged(address.at("spec", "parentRef"), old.at("spec", "parentRef"));
-    var prefix = address.at("metadata", "generateName");
+  static void addressChanged(IPAddressField address, IPAddressField old) {
+    Values.unchanged(address.spec().parentRef(), old.spec().parentRef());
+    var prefix = address.metadata().generateName();
     if (address.exact() && !prefix.blank()) {
       Addresses.ip(prefix);
     }
   }
 
-  static void networks(FieldValue object) {
+  static void networks(ServiceCIDRField object) {
     networks(object, 0);
   }
 
   /** @param stored how many of them cannot change, and so may keep their spelling */
-  private static void networks(FieldValue object, int stored) {
-    var networks = object.at("spec", "cidrs");
+  private static void networks(ServiceCIDRField object, int stored) {
+    var networks = object.spec().cidrs();
     if (networks.blank()) {
       networks.required("at least one CIDR required");
     } else if (networks.size() > NETWORKS_MAX) {
@@ -56,9 +55,9 @@ final class ServiceAddresses {
       var spec = JsonNodeFactory.instance.objectNode().set("CIDRs", networks.node());
       (object.exact() ? networks.with(spec) : networks).invalid("may only hold up to 2 values");
     } else {
-      networks.items().stream().skip(stored).forEach(ServiceAddresses::network);
+      networks.stream().skip(stored).forEach(ServiceAddresses::network);
       boolean comparable = !object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)
-          || networks.items().stream().allMatch(cidr -> IpSyntax.network(cidr.text()).isEmpty());
+          || networks.stream().allMatch(cidr -> IpSyntax.network(cidr.text()).isEmpty());
       if (comparable && networks.size() == NETWORKS_MAX
           && networks.at(0).text().contains(":") == networks.at(1).text().contains(":")) {
         networks.invalid("may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
@@ -74,9 +73,9 @@ final class ServiceAddresses {
   }
 
   /** Since 1.33, a range of the second family may be added. */
-  static void changed(FieldValue object, FieldValue old) {
-    var cidrs = object.at("spec", "cidrs");
-    var before = old.at("spec", "cidrs");
+  static void changed(ServiceCIDRField object, ServiceCIDRField old) {
+    var cidrs = object.spec().cidrs();
+    var before = old.spec().cidrs();
     if (!object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {
       networks(object);
     } else if (before.size() == 1 && cidrs.size() == NETWORKS_MAX) {

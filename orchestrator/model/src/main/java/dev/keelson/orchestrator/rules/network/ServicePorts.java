@@ -1,8 +1,9 @@
 package dev.keelson.orchestrator.rules.network;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServicePortField;
 import dev.keelson.orchestrator.rules.pod.Ports;
 import java.util.HashSet;
 
@@ -10,10 +11,10 @@ import java.util.HashSet;
 final class ServicePorts {
   private ServicePorts() {}
 
-  static void check(FieldValue ports) {
+  static void check(ListField<ServicePortField> ports) {
     var names = new HashSet<String>();
-    for (var port : ports.items()) {
-      var name = port.at("name");
+    for (var port : ports) {
+      var name = port.name();
       if (!name.blank()) {
         Values.label(name);
         if (!names.add(name.text())) {
@@ -22,29 +23,29 @@ final class ServicePorts {
       } else if (ports.size() > 1) {
         name.required("");
       }
-      Values.portNumber(port.at("port"));
-      Values.oneOf(port.at("protocol"), Ports.PROTOCOLS);
-      Ports.numberOrName(port.at("targetPort"));
-      if (port.at("appProtocol").present()) {
-        Values.qualifiedName(port.at("appProtocol"));
+      Values.portNumber(port.port());
+      Values.oneOf(port.protocol(), Ports.PROTOCOLS);
+      Ports.numberOrName(port.targetPort());
+      if (port.appProtocol().present()) {
+        Values.qualifiedName(port.appProtocol());
       }
     }
   }
 
-  static void duplicates(FieldValue ports) {
+  static void duplicates(ListField<ServicePortField> ports) {
     var nodePorts = new HashSet<String>();
     var numbers = new HashSet<String>();
-    for (var port : ports.items()) {
-      var node = port.at("nodePort");
-      if (node.number() != 0 && !nodePorts.add(port.at("protocol").text() + node.number())) {
+    for (var port : ports) {
+      var node = port.nodePort();
+      if (node.number() != 0 && !nodePorts.add(port.protocol().text() + node.number())) {
         node.duplicate();
       }
     }
-    for (var port : ports.items()) {
-      var protocol = port.at("protocol").text();
-      if (!numbers.add(protocol + port.at("port").number())) {
+    for (var port : ports) {
+      var protocol = port.protocol().text();
+      if (!numbers.add(protocol + port.port().number())) {
         port.duplicate(JsonNodeFactory.instance.objectNode()
-            .put("protocol", protocol).put("port", port.at("port").number()));
+            .put("protocol", protocol).put("port", port.port().number()));
       }
     }
   }

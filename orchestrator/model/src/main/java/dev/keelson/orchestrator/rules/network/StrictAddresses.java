@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.rules.network;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointSliceField;
 import dev.keelson.orchestrator.value.IpForms;
 import java.util.List;
 import java.util.function.Function;
@@ -15,7 +16,7 @@ public final class StrictAddresses {
   /** The old object is missing at creation. */
   public static void check(String kind, FieldValue object, FieldValue old) {
     boolean strict = object.exact() && object.enabled(Feature.STRICT_IP_CIDR_VALIDATION);
-    if (kind.equals("EndpointSlice") && object.at("addressType").is("IPv6")) {
+    if (kind.equals("EndpointSlice") && EndpointSliceField.of(object).addressType().is("IPv6")) {
       if (object.release().atLeast(Release.V1_33)) {
         ratchet(each -> AddressFields.addresses(kind, each), object, old, IpForms::nonCanonicalAddress);
       }

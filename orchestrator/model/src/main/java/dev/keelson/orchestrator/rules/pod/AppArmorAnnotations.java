@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,12 +12,12 @@ final class AppArmorAnnotations {
 
   private AppArmorAnnotations() {}
 
-  static void created(FieldValue pod) {
-    var annotations = pod.at("metadata", "annotations");
+  static void created(PodField pod) {
+    var annotations = pod.metadata().annotations();
     for (var key : keys(annotations)) {
       var name = key.substring(PREFIX.length());
-      if (Stream.of("initContainers", "containers").flatMap(list -> pod.at("spec", list).items().stream())
-          .noneMatch(container -> container.at("name").is(name))) {
+      if (Stream.of(pod.spec().initContainers(), pod.spec().containers()).flatMap(ListField::stream)
+          .noneMatch(container -> container.name().is(name))) {
         annotations.key(key).invalid(name, "container not found");
       }
       var profile = annotations.key(key).text();
@@ -26,9 +28,9 @@ final class AppArmorAnnotations {
   }
 
   /** Otherwise an update could unconfine a container at its next restart. */
-  static void changed(FieldValue pod, FieldValue old) {
-    var after = pod.at("metadata", "annotations");
-    var before = old.at("metadata", "annotations");
+  static void changed(PodField pod, PodField old) {
+    var after = pod.metadata().annotations();
+    var before = old.metadata().annotations();
     for (var key : keys(before)) {
       if (!after.key(key).present() || !after.key(key).is(before.key(key).text())) {
         after.key(key).forbidden("may not remove or update AppArmor annotations");

@@ -2,7 +2,11 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.types.core.v1.Container;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,100 +16,103 @@ import java.util.stream.Stream;
 final class Containers {
   private static final List<String> MESSAGE_POLICIES = List.of("File", "FallbackToLogsOnError");
   private static final Set<String> PULL_POLICIES = Set.of("Always", "IfNotPresent", "Never");
-  private static final List<String> ONLY_FOR_SERVING =
-      List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe");
-  private static final List<String> NOT_FOR_EPHEMERAL = List.of("ports", "resources", "livenessProbe",
-      "readinessProbe", "startupProbe", "lifecycle", "restartPolicy", "restartPolicyRules", "resizePolicy");
 
   private Containers() {}
 
-  static void check(FieldValue spec, VolumeNames volumes) {
+  static void check(PodSpecField spec, VolumeNames volumes) {
     regular(spec, volumes);
     initial(spec, volumes);
     ephemeral(spec, volumes);
   }
 
-  static List<FieldValue> all(FieldValue spec) {
-    return Stream.of("initContainers", "containers", "ephemeralContainers")
-        .flatMap(list -> spec.at(list).items().stream()).toList();
+  /** Ephemeral containers have all fields of the others. */
+  static ListField<ContainerField> ephemeralOf(PodSpecField spec) {
+    return spec.ephemeralContainers().as(ContainerField::new);
   }
 
-  private static void regular(FieldValue spec, VolumeNames volumes) {
-    var containers = spec.at("containers");
+  static List<ContainerField> all(PodSpecField spec) {
+    return Stream.of(spec.initContainers(), spec.containers(), ephemeralOf(spec)).flatMap(ListField::stream).toList();
+  }
+
+  private static void regular(PodSpecField spec, VolumeNames volumes) {
+    var containers = spec.containers();
     if (containers.blank()) {
       containers.required("");
       return;
     }
     var names = new HashSet<String>();
     var hostPorts = new HashSet<String>();
-    for (var container : containers.items()) {
+    for (var container : containers) {
       common(container, spec, volumes);
-      if (!names.add(container.at("name").text())) {
-        container.at("name").duplicate();
+      if (!names.add(container.name().text())) {
+        container.name().duplicate();
       }
-      Handlers.serving(container, spec.at("terminationGracePeriodSeconds"));
-      if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.at("restartPolicyRules").present()) {
+      Handlers.serving(container, spec.terminationGracePeriodSeconds());
+      if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.restartPolicyRules().present()) {
         RestartRules.check(container);
-      } else if (container.at("restartPolicy").present()) {
-        container.at("restartPolicy").forbidden("may not be set for non-init containers");
+      } else if (container.restartPolicy().present()) {
+        container.restartPolicy().forbidden("may not be set for non-init containers");
       }
       Ports.hostPorts(container, hostPorts);
     }
   }
 
-  private static void initial(FieldValue spec, VolumeNames volumes) {
-    var names = names(spec.at("containers"));
-    for (var container : spec.at("initContainers").items()) {
+  private static void initial(PodSpecField spec, VolumeNames volumes) {
+    var names = names(spec.containers());
+    for (var container : spec.initContainers()) {
       common(container, spec, volumes);
-      if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.at("restartPolicyRules").present()) {
+      if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.restartPolicyRules().present()) {
         RestartRules.check(container);
       } else {
-        Values.supportedIfPresent(container.at("restartPolicy"), Set.of("Always"));
+        Values.supportedIfPresent(container.restartPolicy(), Set.of("Always"));
       }
-      var name = container.at("name");
+      var name = container.name();
       if (!name.blank() && !names.add(name.text())) {
         name.duplicate();
       }
       // They run one after the other. Kubernetes reports a conflict in any of them for the first.
-      Ports.hostPorts(container.shownAs(spec.at("initContainers").at(0)), new HashSet<>());
-      if (container.at("restartPolicy").is("Always")) {
-        Handlers.serving(container, spec.at("terminationGracePeriodSeconds"));
+      Ports.hostPorts(container.shownAs(spec.initContainers().at(0)), new HashSet<>());
+      if (container.restartPolicy().is("Always")) {
+        Handlers.serving(container, spec.terminationGracePeriodSeconds());
       } else {
-        ONLY_FOR_SERVING.stream().map(container::at).filter(FieldValue::present).forEach(field ->
-            field.forbidden("may not be set for init containers without restartPolicy=Always"));
+        Stream.of(container.lifecycle(), container.livenessProbe(), container.readinessProbe(),
+                container.startupProbe())
+            .filter(FieldValue::present)
+            .forEach(field -> field.forbidden("may not be set for init containers without restartPolicy=Always"));
         notRestartedByResize(container);
       }
     }
   }
 
-  private static void notRestartedByResize(FieldValue container) {
+  private static void notRestartedByResize(ContainerField container) {
     if (container.exact() && container.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS)) {
-      container.at("resizePolicy").items().stream().map(each -> each.at("restartPolicy"))
+      container.resizePolicy().stream().map(each -> each.restartPolicy())
           .filter(policy -> policy.is("RestartContainer"))
           .forEach(policy -> policy.invalid("must not be set to 'RestartContainer' for non-sidecar initContainers"));
     }
   }
 
-  private static void ephemeral(FieldValue spec, VolumeNames volumes) {
-    var others = names(spec.at("containers"));
-    others.addAll(names(spec.at("initContainers")));
+  private static void ephemeral(PodSpecField spec, VolumeNames volumes) {
+    var others = names(spec.containers());
+    others.addAll(names(spec.initContainers()));
     var names = new HashSet<>(others);
-    for (var container : spec.at("ephemeralContainers").items()) {
-      common(container, spec, volumes);
-      if (!names.add(container.at("name").text())) {
-        container.at("name").duplicate();
+    for (var container : spec.ephemeralContainers()) {
+      common(ContainerField.of(container), spec, volumes);
+      if (!names.add(container.name().text())) {
+        container.name().duplicate();
       }
-      var target = container.at("targetContainerName");
+      var target = container.targetContainerName();
       if (!target.blank() && !others.contains(target.text())) {
         target.notFound();
       }
-      NOT_FOR_EPHEMERAL.stream()
-          .filter(field -> !container.at(field).blank()
-              || (spec.exact() && field.equals("lifecycle") && container.at(field).present()))
-          .map(container::at).forEach(Containers::notHere);
-      for (var mount : container.at("volumeMounts").items()) {
-        List.of("subPath", "subPathExpr").stream().map(mount::at).filter(path -> !path.blank())
-            .forEach(Containers::notHere);
+      Stream.of(container.ports(), container.resources(), container.livenessProbe(), container.readinessProbe(),
+              container.startupProbe(), container.lifecycle(), container.restartPolicy(),
+              container.restartPolicyRules(), container.resizePolicy())
+          .filter(field -> !field.blank()
+              || (spec.exact() && field.fieldName().equals(Container.LIFECYCLE_FIELD) && field.present()))
+          .forEach(Containers::notHere);
+      for (var mount : container.volumeMounts()) {
+        Stream.of(mount.subPath(), mount.subPathExpr()).filter(path -> !path.blank()).forEach(Containers::notHere);
       }
     }
   }
@@ -114,28 +121,28 @@ final class Containers {
     field.forbidden("cannot be set for an Ephemeral Container");
   }
 
-  private static Set<String> names(FieldValue containers) {
+  private static Set<String> names(ListField<ContainerField> containers) {
     var names = new HashSet<String>();
-    containers.items().forEach(container -> names.add(container.at("name").text()));
+    containers.forEach(container -> names.add(container.name().text()));
     return names;
   }
 
-  private static void common(FieldValue container, FieldValue spec, VolumeNames volumes) {
-    var name = container.at("name");
+  private static void common(ContainerField container, PodSpecField spec, VolumeNames volumes) {
+    var name = container.name();
     if (name.blank()) {
       name.required("");
     } else {
       Values.label(name);
     }
-    Values.requiredText(container.at("image"));
-    Values.oneOf(container.at("terminationMessagePolicy"), MESSAGE_POLICIES);
-    Ports.check(container.at("ports"));
-    Environment.variables(container.at("env"), volumes);
-    Environment.sources(container.at("envFrom"));
+    Values.requiredText(container.image());
+    Values.oneOf(container.terminationMessagePolicy(), MESSAGE_POLICIES);
+    Ports.check(container.ports());
+    Environment.variables(container.env(), volumes);
+    Environment.sources(container.envFrom());
     VolumeMounts.check(container, volumes);
-    Values.oneOf(container.at("imagePullPolicy"), PULL_POLICIES);
-    Resources.container(container.at("resources"), spec.at("resourceClaims"));
-    Resources.resizing(container.at("resizePolicy"), spec.at("restartPolicy"));
-    Security.container(container.at("securityContext"));
+    Values.oneOf(container.imagePullPolicy(), PULL_POLICIES);
+    Resources.container(container.resources(), spec.resourceClaims());
+    Resources.resizing(container.resizePolicy(), spec.restartPolicy());
+    Security.container(container.securityContext());
   }
 }

@@ -2,7 +2,10 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.HostAliasField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
 import dev.keelson.orchestrator.value.Names;
 import java.util.List;
 
@@ -16,33 +19,33 @@ final class Dns {
 
   private Dns() {}
 
-  static void policy(FieldValue spec) {
-    Values.oneOf(spec.at("dnsPolicy"), POLICIES);
+  static void policy(PodSpecField spec) {
+    Values.oneOf(spec.dnsPolicy(), POLICIES);
   }
 
-  static void config(FieldValue spec) {
-    var config = spec.at("dnsConfig");
-    var servers = config.at("nameservers");
-    if (spec.at("dnsPolicy").is("None") && !config.present()) {
+  static void config(PodSpecField spec) {
+    var config = spec.dnsConfig();
+    var servers = config.nameservers();
+    if (spec.dnsPolicy().is("None") && !config.present()) {
       config.required("must provide `dnsConfig` when `dnsPolicy` is None");
-    } else if (spec.at("dnsPolicy").is("None") && servers.blank()) {
+    } else if (spec.dnsPolicy().is("None") && servers.blank()) {
       servers.required("must provide at least one DNS nameserver when `dnsPolicy` is None");
     } else {
       servers(servers);
-      searches(config.at("searches"));
-      config.at("options").items().stream().filter(option -> option.at("name").blank())
+      searches(config.searches());
+      config.options().stream().filter(option -> option.name().blank())
           .forEach(option -> option.required("must not be empty"));
     }
   }
 
-  private static void servers(FieldValue servers) {
+  private static void servers(ListField<FieldValue> servers) {
     if (servers.size() > NAMESERVERS_MAX) {
       servers.invalid("must not have more than " + NAMESERVERS_MAX + " nameservers");
     }
-    servers.items().forEach(Addresses::ip);
+    servers.forEach(Addresses::ip);
   }
 
-  private static void searches(FieldValue searches) {
+  private static void searches(ListField<FieldValue> searches) {
     if (searches.size() > SEARCHES_MAX) {
       searches.invalid("must not have more than " + SEARCHES_MAX + " search paths");
     }
@@ -50,7 +53,7 @@ final class Dns {
       searches.invalid("must not have more than " + SEARCH_CHARACTERS_MAX
           + " characters (including spaces) in the search list");
     }
-    for (var search : searches.items()) {
+    for (var search : searches) {
       var name = search.text().endsWith(".") ? search.text().substring(0, search.text().length() - 1) : search.text();
       if (!search.is(".")) {
         Names.underscoredSubdomain(name).forEach(problem -> search.invalid(name, problem));
@@ -58,10 +61,10 @@ final class Dns {
     }
   }
 
-  static void hostAliases(FieldValue aliases) {
-    for (var alias : aliases.items()) {
-      Addresses.ip(alias.at("ip"));
-      alias.at("hostnames").items().forEach(Values::subdomain);
+  static void hostAliases(ListField<HostAliasField> aliases) {
+    for (var alias : aliases) {
+      Addresses.ip(alias.ip());
+      alias.hostnames().forEach(Values::subdomain);
     }
   }
 }

@@ -3,12 +3,22 @@ package dev.keelson.orchestrator.rules.pod;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ConfigMapKeySelectorField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EnvFromSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EnvVarField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EnvVarSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.FileKeySelectorField;
+import dev.keelson.orchestrator.rules.fields.core.v1.LocalObjectReferenceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ObjectFieldSelectorField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ResourceFieldSelectorField;
 import dev.keelson.orchestrator.value.Identifiers;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates environment variables, and the references to fields, resources and keys that they share with volumes. */
 final class Environment {
@@ -18,36 +28,35 @@ final class Environment {
       "requests.cpu", "requests.memory", "requests.ephemeral-storage");
   private static final List<String> DIVISORS_OF_BYTES =
       List.of("1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei");
-  private static final List<String> SOURCES =
-      List.of("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef");
 
   private Environment() {}
 
-  static void variables(FieldValue variables, VolumeNames volumes) {
-    for (var variable : variables.items()) {
-      var name = variable.at("name");
+  static void variables(ListField<EnvVarField> variables, VolumeNames volumes) {
+    for (var variable : variables) {
+      var name = variable.name();
       if (name.blank()) {
         name.required("");
       } else {
         name.invalid(Identifiers.environmentName(name.text()));
       }
-      if (variable.at("valueFrom").present()) {
-        file(variable.at("valueFrom", "fileKeyRef"), volumes);
-        source(variable.at("valueFrom"), variable.at("value"));
+      if (variable.valueFrom().present()) {
+        file(variable.valueFrom().fileKeyRef(), volumes);
+        source(variable.valueFrom(), variable.value());
       }
     }
   }
 
-  private static void source(FieldValue from, FieldValue value) {
-    var present = SOURCES.stream().filter(source -> from.at(source).present()).count();
-    if (from.at("fieldRef").present()) {
-      field(from.at("fieldRef"), FIELDS);
+  private static void source(EnvVarSourceField from, FieldValue value) {
+    var present = Stream.of(from.fieldRef(), from.resourceFieldRef(), from.configMapKeyRef(), from.secretKeyRef(),
+        from.fileKeyRef()).filter(FieldValue::present).count();
+    if (from.fieldRef().present()) {
+      field(from.fieldRef(), FIELDS);
     }
-    if (from.at("resourceFieldRef").present()) {
-      resource(from.at("resourceFieldRef"), false);
+    if (from.resourceFieldRef().present()) {
+      resource(from.resourceFieldRef(), false);
     }
-    key(from.at("configMapKeyRef"));
-    key(from.at("secretKeyRef"));
+    key(from.configMapKeyRef());
+    key(ConfigMapKeySelectorField.of(from.secretKeyRef()));
     if (present == 0) {
       from.invalid("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`"
           + (from.enabled(Feature.ENV_FILES) ? ", `secretKeyRef` or `fileKeyRef`" : " or `secretKeyRef`"));
@@ -62,14 +71,14 @@ final class Environment {
    * Checks a reference to a field of the pod; entries of maps are selected by their key: {@code
    * metadata.labels['app']}.
    */
-  static void field(FieldValue reference, Set<String> fields) {
-    var path = reference.at("fieldPath");
-    if (reference.at("apiVersion").blank()) {
-      reference.at("apiVersion").required("");
+  static void field(ObjectFieldSelectorField reference, Set<String> fields) {
+    var path = reference.fieldPath();
+    if (reference.apiVersion().blank()) {
+      reference.apiVersion().required("");
     } else if (path.blank()) {
       path.required("");
-    } else if (!reference.at("apiVersion").is("v1") && reference.exact()) {
-      path.invalid("error converting fieldPath: unsupported pod version: " + reference.at("apiVersion").text());
+    } else if (!reference.apiVersion().is("v1") && reference.exact()) {
+      path.invalid("error converting fieldPath: unsupported pod version: " + reference.apiVersion().text());
     } else if (path.text().endsWith("']") && path.text().contains("['")) {
       subscript(reference, path.text());
     } else if (path.is("spec.host") && path.exact()) { // the old name
@@ -91,16 +100,16 @@ final class Environment {
     }
   }
 
-  static void resource(FieldValue reference, boolean ofVolume) {
-    var resource = reference.at("resource");
-    if (ofVolume && reference.at("containerName").blank()) {
-      reference.at("containerName").required("");
+  static void resource(ResourceFieldSelectorField reference, boolean ofVolume) {
+    var resource = reference.resource();
+    if (ofVolume && reference.containerName().blank()) {
+      reference.containerName().required("");
     } else if (resource.blank()) {
       resource.required("");
     } else if (!isKnown(resource.text())) {
       resource.unsupported(RESOURCES);
     }
-    divisor(reference.at("divisor"), resource.text());
+    divisor(reference.divisor(), resource.text());
   }
 
   private static void divisor(FieldValue divisor, String resource) {
@@ -127,17 +136,17 @@ final class Environment {
         || resource.startsWith("requests.hugepages-");
   }
 
-  private static void file(FieldValue reference, VolumeNames volumes) {
+  private static void file(FileKeySelectorField reference, VolumeNames volumes) {
     if (!reference.present()) {
       return;
     }
-    var key = reference.at("key");
+    var key = reference.key();
     if (key.blank()) {
       key.required("");
     } else {
       key.invalid(Identifiers.environmentName(key.text()));
     }
-    var volume = reference.at("volumeName");
+    var volume = reference.volumeName();
     if (volume.blank()) {
       volume.required("");
     } else if (!volumes.names().contains(volume.text())) {
@@ -145,16 +154,16 @@ final class Environment {
     } else if (!volumes.emptyDirs().contains(volume.text())) {
       volume.invalid("referenced volume must be of type emptyDir");
     }
-    Values.requiredText(reference.at("path"));
-    Paths.noBackSteps(reference.at("path"));
+    Values.requiredText(reference.pathField());
+    Paths.noBackSteps(reference.pathField());
   }
 
-  private static void key(FieldValue reference) {
+  private static void key(ConfigMapKeySelectorField reference) {
     if (!reference.present()) {
       return;
     }
-    Values.subdomain(reference.at("name"));
-    var key = reference.at("key");
+    Values.subdomain(reference.name());
+    var key = reference.key();
     if (key.blank()) {
       key.required("");
     } else {
@@ -162,18 +171,18 @@ final class Environment {
     }
   }
 
-  static void sources(FieldValue sources) {
-    for (var source : sources.items()) {
-      if (!source.at("prefix").blank()) {
-        source.at("prefix").invalid(Identifiers.environmentName(source.at("prefix").text()));
+  static void sources(ListField<EnvFromSourceField> sources) {
+    for (var source : sources) {
+      if (!source.prefix().blank()) {
+        source.prefix().invalid(Identifiers.environmentName(source.prefix().text()));
       }
-      var references = List.of("configMapRef",
-          "secretRef").stream().map(source::at).filter(FieldValue::present).toList();
+      var references = Stream.of(source.configMapRef(), source.secretRef()).filter(FieldValue::present)
+          .map(LocalObjectReferenceField::of).toList();
       for (var reference : references) {
-        if (reference.at("name").blank()) {
-          reference.at("name").required("");
+        if (reference.name().blank()) {
+          reference.name().required("");
         } else {
-          Values.subdomain(reference.at("name"));
+          Values.subdomain(reference.name());
         }
       }
       if (references.isEmpty()) {

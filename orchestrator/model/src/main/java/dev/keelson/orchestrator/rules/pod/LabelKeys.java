@@ -2,7 +2,13 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodAffinityField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodAffinityTermField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.TopologySpreadConstraintField;
+import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorField;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,42 +17,41 @@ import java.util.stream.Stream;
 
 /** Validates the {@code matchLabelKeys} and {@code mismatchLabelKeys} of a pod or of a template. */
 final class LabelKeys {
-  private static final String MATCH = "matchLabelKeys";
-  private static final String MISMATCH = "mismatchLabelKeys";
   private static final String IN_BOTH = "exists in both matchLabelKeys and labelSelector";
 
   private LabelKeys() {}
 
-  static void check(FieldValue spec) {
-    for (var kind : List.of("podAffinity", "podAntiAffinity")) {
-      var affinity = spec.at("affinity", kind);
-      affinity.at("requiredDuringSchedulingIgnoredDuringExecution").items().forEach(LabelKeys::merged);
-      affinity.at("preferredDuringSchedulingIgnoredDuringExecution").items()
-          .forEach(weighted -> merged(weighted.at("podAffinityTerm")));
+  static void check(PodSpecField spec) {
+    for (var affinity : List.of(spec.affinity().podAffinity(),
+        PodAffinityField.of(spec.affinity().podAntiAffinity()))) {
+      affinity.requiredDuringSchedulingIgnoredDuringExecution().forEach(LabelKeys::merged);
+      affinity.preferredDuringSchedulingIgnoredDuringExecution()
+          .forEach(weighted -> merged(weighted.podAffinityTerm()));
     }
-    for (var constraint : spec.at("topologySpreadConstraints").items()) {
+    for (var constraint : spec.topologySpreadConstraints()) {
       if (!spec.enabled(Feature.SPREAD_SELECTOR_MERGE)) {
         unmerged(constraint);
       } else if (spec.exact()) {
-        merged(constraint);
+        merged(PodAffinityTermField.of(constraint)); // like a term without mismatchLabelKeys
       } else {
-        names(constraint, MATCH); // a key that is listed twice is now in the selector twice
+        // A key that is listed twice is now in the selector twice.
+        names(constraint.matchLabelKeys(), constraint.labelSelector());
       }
     }
   }
 
   /** The server has already added a pod's keys to the selector, so only a second occurrence there is an error. */
-  private static void merged(FieldValue term) {
-    names(term, MATCH);
-    names(term, MISMATCH);
-    var keys = term.at(MATCH).items();
+  private static void merged(PodAffinityTermField term) {
+    names(term.matchLabelKeys(), term.labelSelector());
+    names(term.mismatchLabelKeys(), term.labelSelector());
+    var keys = term.matchLabelKeys().items();
     if (keys.isEmpty()) {
       return;
     }
-    var seen = new HashSet<>(term.at("labelSelector", "matchLabels").keys());
+    var seen = new HashSet<>(term.labelSelector().matchLabels().keys());
     var repeated = new HashSet<String>();
-    expressionKeys(term).filter(key -> !seen.add(key)).forEach(repeated::add);
-    var mismatched = term.at(MISMATCH).items().stream().map(FieldValue::text).collect(Collectors.toSet());
+    expressionKeys(term.labelSelector()).filter(key -> !seen.add(key)).forEach(repeated::add);
+    var mismatched = term.mismatchLabelKeys().stream().map(FieldValue::text).collect(Collectors.toSet());
     var lastIndexes = new HashMap<String, Integer>();
     for (int i = 0; i < keys.size(); i++) {
       lastIndexes.put(keys.get(i).text(), i);
@@ -62,29 +67,28 @@ final class LabelKeys {
     }
   }
 
-  private static void unmerged(FieldValue constraint) {
-    if (constraint.at(MATCH).blank()) {
+  private static void unmerged(TopologySpreadConstraintField constraint) {
+    if (constraint.matchLabelKeys().blank()) {
       return;
     }
-    names(constraint, MATCH);
-    var selected = new HashSet<>(constraint.at("labelSelector", "matchLabels").keys());
-    expressionKeys(constraint).forEach(selected::add);
-    constraint.at(MATCH).items().stream().filter(key -> selected.contains(key.text()))
+    names(constraint.matchLabelKeys(), constraint.labelSelector());
+    var selected = new HashSet<>(constraint.labelSelector().matchLabels().keys());
+    expressionKeys(constraint.labelSelector()).forEach(selected::add);
+    constraint.matchLabelKeys().stream().filter(key -> selected.contains(key.text()))
         .forEach(key -> key.invalid(IN_BOTH));
   }
 
-  private static void names(FieldValue term, String field) {
-    var keys = term.at(field);
-    if (!keys.blank() && !term.at("labelSelector").present()) {
+  private static void names(ListField<FieldValue> keys, LabelSelectorField selector) {
+    if (!keys.blank() && !selector.present()) {
       keys.forbidden("must not be specified when labelSelector is not set");
-      if (term.exact()) {
+      if (keys.exact()) {
         return;
       }
     }
-    keys.items().forEach(Values::qualifiedName);
+    keys.forEach(Values::qualifiedName);
   }
 
-  private static Stream<String> expressionKeys(FieldValue term) {
-    return term.at("labelSelector", "matchExpressions").items().stream().map(each -> each.at("key").text());
+  private static Stream<String> expressionKeys(LabelSelectorField selector) {
+    return selector.matchExpressions().stream().map(each -> each.key().text());
   }
 }

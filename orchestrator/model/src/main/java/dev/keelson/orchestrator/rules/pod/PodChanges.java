@@ -1,15 +1,23 @@
 package dev.keelson.orchestrator.rules.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeSelectorTermField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSchedulingGateField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.TolerationField;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.view.View;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,39 +28,36 @@ public final class PodChanges {
       + " `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations`"
       + " (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it"
       + " was previously negative)";
-  private static final List<String> IMAGED = List.of("containers", "initContainers");
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final List<String> MATCHES = List.of("matchExpressions", "matchFields");
 
   private PodChanges() {}
 
-  public static void changed(FieldValue pod, FieldValue old) {
+  public static void changed(PodField pod, PodField old) {
     Pods.common(pod);
     mirror(pod, old);
     AppArmorAnnotations.changed(pod, old);
-    var spec = pod.at("spec");
-    var before = old.at("spec");
+    var spec = pod.spec();
+    var before = old.spec();
     if (spec.exact()) {
       LabelKeys.check(spec);
     }
-    for (var list : IMAGED) {
-      if (spec.at(list).size() != before.at(list).size()) {
-        spec.at(list).forbidden("pod updates may not add or remove containers");
+    for (var list : List.of(spec.containers(), spec.initContainers())) {
+      if (list.size() != list.in(before).size()) {
+        list.forbidden("pod updates may not add or remove containers");
         return;
       }
     }
-    if (!deadline(spec.at("activeDeadlineSeconds"), before.at("activeDeadlineSeconds"))) {
+    if (!deadline(spec.activeDeadlineSeconds(), before.activeDeadlineSeconds())) {
       return;
     }
-    tolerations(spec.at("tolerations"), before.at("tolerations"));
-    gates(spec.at("schedulingGates"), before.at("schedulingGates"));
+    tolerations(spec.tolerations(), before.tolerations());
+    gates(spec.schedulingGates(), before.schedulingGates());
     rest(spec, before);
   }
 
-  private static void mirror(FieldValue pod, FieldValue old) {
+  private static void mirror(PodField pod, PodField old) {
     var key = "kubernetes.io/config.mirror";
-    var after = pod.at("metadata", "annotations").key(key);
-    var before = old.at("metadata", "annotations").key(key);
+    var after = pod.metadata().annotations().key(key);
+    var before = old.metadata().annotations().key(key);
     if (before.present() && !SemanticEquality.same(before.node(), after.node())) {
       after.forbidden("may not remove or update mirror pod annotation");
     } else if (!before.present() && after.present()) {
@@ -80,55 +85,48 @@ public final class PodChanges {
     return deadline.number() >= 0;
   }
 
-  private static void tolerations(FieldValue tolerations, FieldValue old) {
+  private static void tolerations(ListField<TolerationField> tolerations, ListField<TolerationField> old) {
     if (!withoutSeconds(tolerations).containsAll(withoutSeconds(old))) {
       tolerations.forbidden("existing toleration can not be modified except its tolerationSeconds");
     }
   }
 
-  private static Set<String> withoutSeconds(FieldValue tolerations) {
-    return tolerations.items().stream()
-        .map(each -> Stream.of("key", "operator", "value", "effect").map(field -> each.at(field).text())
+  private static Set<String> withoutSeconds(ListField<TolerationField> tolerations) {
+    return tolerations.stream()
+        .map(each -> Stream.of(each.key(), each.operator(), each.value(), each.effect()).map(FieldValue::text)
             .collect(Collectors.joining("\n")))
         .collect(Collectors.toSet());
   }
 
-  private static void gates(FieldValue gates, FieldValue old) {
-    var before = old.items().stream().map(gate -> gate.at("name").text())
-        .collect(Collectors.toCollection(HashSet::new));
-    for (var gate : gates.items().reversed()) {
-      var name = gate.at("name").text();
+  private static void gates(ListField<PodSchedulingGateField> gates, ListField<PodSchedulingGateField> old) {
+    var before = old.stream().map(gate -> gate.name().text()).collect(Collectors.toCollection(HashSet::new));
+    for (var gate : gates.stream().toList().reversed()) {
+      var name = gate.name().text();
       if (before.add(name)) { // of a repeated name, Kubernetes reports the last
-        gate.at("name").forbidden("only deletion is allowed, but found new scheduling gate '" + name + "'");
+        gate.name().forbidden("only deletion is allowed, but found new scheduling gate '" + name + "'");
       }
     }
   }
 
   /** With what may change put back, nothing else may differ. */
-  private static void rest(FieldValue spec, FieldValue before) {
-    if (same(spec, before) || !(spec.node() instanceof ObjectNode changed)) {
+  private static void rest(PodSpecField spec, PodSpecField before) {
+    if (same(spec, before) || !spec.node().isObject()) {
       return;
     }
-    var munged = changed.deepCopy();
-    for (var list : IMAGED) {
-      for (var i = 0; i < munged.path(list).size(); i++) {
-        if (munged.path(list).get(i) instanceof ObjectNode container) {
-          put(container, "image", before.at(list).at(i).at("image").node());
-        }
-      }
+    var munged = spec.view().copy();
+    restoreInContainers(munged, before, ContainerField::image);
+    restore(munged, before.activeDeadlineSeconds());
+    restore(munged, before.schedulingGates());
+    restore(munged, before.tolerations());
+    var grace = before.terminationGracePeriodSeconds();
+    if (grace.number() < 0 && spec.terminationGracePeriodSeconds().number() == 1) {
+      restore(munged, grace);
     }
-    for (var field : List.of("activeDeadlineSeconds", "schedulingGates", "tolerations")) {
-      put(munged, field, before.at(field).node());
-    }
-    var grace = before.at("terminationGracePeriodSeconds");
-    if (grace.number() < 0 && munged.path("terminationGracePeriodSeconds").asLong() == 1) {
-      put(munged, "terminationGracePeriodSeconds", grace.node());
-    }
-    if (!before.at("schedulingGates").blank()) {
+    if (!before.schedulingGates().blank()) {
       gated(spec, before, munged);
     }
-    if (!same(spec.with(munged), before)) {
-      spec.forbidden(UPDATABLE + "\n" + Difference.of(before.node(), munged));
+    if (!same(spec.with(munged.json()), before)) {
+      spec.forbidden(UPDATABLE + "\n" + Difference.of(before.node(), munged.json()));
     }
   }
 
@@ -137,9 +135,9 @@ public final class PodChanges {
   }
 
   /** Before it is scheduled, a gated pod may be bound to fewer nodes. */
-  private static void gated(FieldValue spec, FieldValue before, ObjectNode munged) {
-    var selector = spec.at("nodeSelector");
-    var old = before.at("nodeSelector");
+  private static void gated(PodSpecField spec, PodSpecField before, PodSpec munged) {
+    var selector = spec.nodeSelector();
+    var old = before.nodeSelector();
     for (var key : old.keys()) {
       if (!selector.key(key).is(old.key(key).text()) || (spec.exact() && !selector.key(key).present())) {
         (spec.exact() ? selector.orEmptyMap() : selector).invalid("only additions"
@@ -147,20 +145,21 @@ public final class PodChanges {
         break;
       }
     }
-    put(munged, "nodeSelector", old.node());
-    var affinity = spec.at("affinity", "nodeAffinity");
-    var oldAffinity = before.at("affinity", "nodeAffinity");
+    restore(munged, old);
+    var affinity = spec.affinity().nodeAffinity();
+    var oldAffinity = before.affinity().nodeAffinity();
     if (affinity.present() || oldAffinity.present()) {
-      terms(affinity.at(REQUIRED, "nodeSelectorTerms"), oldAffinity.at(REQUIRED, "nodeSelectorTerms"));
-      put(munged.withObjectProperty("affinity"), "nodeAffinity", oldAffinity.node());
+      terms(affinity.requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms(),
+          oldAffinity.requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms());
+      restore(munged.editAffinity(), oldAffinity);
     }
-    if (munged.path("affinity").isEmpty() && before.at("affinity").blank()) {
-      put(munged, "affinity", before.at("affinity").node());
+    if (munged.affinity().isEmpty() && before.affinity().blank()) {
+      restore(munged, before.affinity());
     }
   }
 
   /** One of the terms has to hold, so another one would let in more nodes; all of a term has to. */
-  private static void terms(FieldValue terms, FieldValue old) {
+  private static void terms(ListField<NodeSelectorTermField> terms, ListField<NodeSelectorTermField> old) {
     if (old.blank()) {
       return;
     }
@@ -175,32 +174,44 @@ public final class PodChanges {
     }
   }
 
-  private static boolean onlyAdds(FieldValue term, FieldValue old) {
-    if (MATCHES.stream().allMatch(list -> old.at(list).blank())) {
-      return MATCHES.stream().allMatch(list -> term.at(list).blank()); // it lets in no node at all
+  private static boolean onlyAdds(NodeSelectorTermField term, NodeSelectorTermField old) {
+    if (old.matchExpressions().blank() && old.matchFields().blank()) {
+      return term.matchExpressions().blank() && term.matchFields().blank(); // it lets in no node at all
     }
-    return MATCHES.stream().allMatch(list -> beginsWith(term.at(list), old.at(list)));
+    return beginsWith(term.matchExpressions(), old.matchExpressions())
+        && beginsWith(term.matchFields(), old.matchFields());
   }
 
   private static boolean beginsWith(FieldValue list, FieldValue old) {
     return IntStream.range(0, old.size()).allMatch(i -> SemanticEquality.same(list.at(i).node(), old.at(i).node()));
   }
 
-  static void put(ObjectNode object, String field, JsonNode value) {
-    if (value.isMissingNode()) {
-      object.remove(field);
-    } else {
-      object.set(field, value);
+  /** Gives a field of all app and init containers its old value. */
+  static void restoreInContainers(PodSpec munged, PodSpecField before, Function<ContainerField, FieldValue> field) {
+    for (int i = 0; i < munged.containers().size(); i++) {
+      restore(munged.containers().get(i), field.apply(before.containers().at(i)));
+    }
+    for (int i = 0; i < munged.initContainers().size(); i++) {
+      restore(munged.initContainers().get(i), field.apply(before.initContainers().at(i)));
+    }
+  }
+
+  /** Unlike a setter, this keeps the difference between an empty value and an absent one. */
+  private static void restore(View struct, FieldValue old) {
+    if (struct.isPresent() && old.node().isMissingNode()) {
+      struct.tree().remove(old.fieldName());
+    } else if (struct.isPresent()) {
+      struct.tree().set(old.fieldName(), old.node());
     }
   }
 
   /** The subresource: containers may be added, none changed or removed. */
-  public static void ephemeralChanged(FieldValue pod, FieldValue old) {
+  public static void ephemeralChanged(PodField pod, PodField old) {
     Pods.common(pod);
-    var containers = pod.at("spec", "ephemeralContainers");
-    for (var before : old.at("spec", "ephemeralContainers").items()) {
-      var name = before.at("name").text();
-      var after = containers.items().reversed().stream().filter(each -> each.at("name").is(name)).findFirst();
+    var containers = pod.spec().ephemeralContainers();
+    for (var before : old.spec().ephemeralContainers()) {
+      var name = before.name().text();
+      var after = containers.stream().toList().reversed().stream().filter(each -> each.name().is(name)).findFirst();
       if (after.isEmpty()) {
         containers.forbidden("existing ephemeral containers \"" + name + "\" may not be removed\n");
       } else if (!same(after.get(), before)) {

@@ -4,22 +4,28 @@ import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
+import dev.keelson.orchestrator.rules.fields.core.v1.ISCSIVolumeSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeField;
 
 /** The rules of pods and PodTemplates. */
 public final class PodRules {
-  public static final KindRules POD =
-      KindRules.of(Pods::created).changing(PodChanges::changed).status(PodStatuses::changed).with(PREFIX_RECHECKED);
-  public static final KindRules POD_TEMPLATE = KindRules.of(template -> PodSpecs.template(template.at("template")));
+  public static final KindRules<?> POD = KindRules.of(PodField::of, Pods::created).changing(PodChanges::changed)
+      .status(PodStatuses::changed).with(PREFIX_RECHECKED);
+  public static final KindRules<?> POD_TEMPLATE =
+      KindRules.of(PodTemplateField::of, template -> PodSpecs.template(template.template()));
 
   private PodRules() {}
 
   /** For persistent volumes, which share most types of sources with pods. */
-  public static void volumeSource(FieldValue volume, String type) {
-    Volumes.source(volume, type);
+  public static void volumeSource(PersistentVolumeSpecField volume, String type) {
+    Volumes.source(VolumeField.of(volume), type);
   }
 
   /** Of a persistent volume. */
-  public static void iscsi(FieldValue source) {
+  public static void iscsi(ISCSIVolumeSourceField source) {
     InTreeVolumes.iscsi(source, "must be valid format");
   }
 

@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateSpecField;
+import dev.keelson.orchestrator.rules.meta.Metadata;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,85 +18,85 @@ public final class PodSpecs {
   private PodSpecs() {}
 
   /** A pod template: its labels, its annotations and its spec. */
-  public static void template(FieldValue template) {
+  public static void template(PodTemplateSpecField template) {
     Metadata.template(template);
-    spec(template.at("spec"), false);
-    LabelKeys.check(template.at("spec"));
-    if (!template.at("spec", "ephemeralContainers").blank()) {
-      template.at("spec", "ephemeralContainers").forbidden("ephemeral containers not allowed in pod template");
-      template.at("spec", "ephemeralContainers").items().forEach(container -> Pods.trimmed(container.at("image")));
+    spec(template.spec(), false);
+    LabelKeys.check(template.spec());
+    if (!template.spec().ephemeralContainers().blank()) {
+      template.spec().ephemeralContainers().forbidden("ephemeral containers not allowed in pod template");
+      template.spec().ephemeralContainers().forEach(container -> Pods.trimmed(container.image()));
     }
   }
 
   /** Errors are in the same order as in Kubernetes. */
-  static void spec(FieldValue spec, boolean ofPod) {
-    if (!spec.at("terminationGracePeriodSeconds").present()) {
-      spec.at("terminationGracePeriodSeconds").required("");
+  static void spec(PodSpecField spec, boolean ofPod) {
+    if (!spec.terminationGracePeriodSeconds().present()) {
+      spec.terminationGracePeriodSeconds().required("");
     }
-    var volumes = Volumes.check(spec.at("volumes"), ofPod);
-    ResourceClaims.ofPod(spec.at("resourceClaims"));
+    var volumes = Volumes.check(spec.volumes(), ofPod);
+    ResourceClaims.ofPod(spec.resourceClaims());
     Containers.check(spec, volumes);
     Resources.pod(spec);
     hostPorts(spec, ofPod);
-    Values.oneOf(spec.at("restartPolicy"), RESTART_POLICIES);
+    Values.oneOf(spec.restartPolicy(), RESTART_POLICIES);
     Dns.policy(spec);
-    Values.labels(spec.at("nodeSelector"));
+    Values.labels(spec.nodeSelector());
     Security.pod(spec);
-    Scheduling.affinity(spec.at("affinity"));
+    Scheduling.affinity(spec.affinity());
     Dns.config(spec);
-    spec.at("readinessGates").items().forEach(gate -> Values.qualifiedName(gate.at("conditionType")));
-    Scheduling.gates(spec.at("schedulingGates"));
-    Scheduling.spread(spec.at("topologySpreadConstraints"));
+    spec.readinessGates().forEach(gate -> Values.qualifiedName(gate.conditionType()));
+    Scheduling.gates(spec.schedulingGates());
+    Scheduling.spread(spec.topologySpreadConstraints());
     WindowsOptions.check(spec);
     Security.userNamespace(spec);
     hostnameOverride(spec);
     names(spec);
-    Values.supportedIfPresent(spec.at("preemptionPolicy"), PREEMPTION_POLICIES);
+    Values.supportedIfPresent(spec.preemptionPolicy(), PREEMPTION_POLICIES);
     OperatingSystems.check(spec);
   }
 
-  private static void hostnameOverride(FieldValue spec) {
-    var name = spec.at("hostnameOverride");
+  private static void hostnameOverride(PodSpecField spec) {
+    var name = spec.hostnameOverride();
     if (!name.present()) {
       return;
     }
-    Stream.of("setHostnameAsFQDN", "hostNetwork").filter(field -> spec.at(field).flag())
-        .forEach(field -> name.forbidden("may not be specified when " + field + " is true"));
+    Stream.of(spec.setHostnameAsFQDN(), spec.hostNetwork()).filter(FieldValue::flag)
+        .forEach(field -> name.forbidden("may not be specified when " + field.fieldName() + " is true"));
     if (name.text().length() > HOSTNAME_CHARACTERS_MAX) {
       name.tooLong(HOSTNAME_CHARACTERS_MAX);
     }
     Values.subdomain(name);
   }
 
-  private static void names(FieldValue spec) {
-    subdomains(spec, "serviceAccountName", "nodeName");
-    var deadline = spec.at("activeDeadlineSeconds");
+  private static void names(PodSpecField spec) {
+    subdomains(spec.serviceAccountName(), spec.nodeName());
+    var deadline = spec.activeDeadlineSeconds();
     if (deadline.present()) {
       Values.between(deadline, 1, Integer.MAX_VALUE);
     }
-    List.of("hostname", "subdomain").stream().map(spec::at).filter(name -> !name.blank()).forEach(Values::label);
-    Scheduling.tolerations(spec.at("tolerations"));
-    Dns.hostAliases(spec.at("hostAliases"));
-    subdomains(spec, "priorityClassName");
-    var runtime = spec.at("runtimeClassName");
+    Stream.of(spec.hostname(), spec.subdomain()).filter(name -> !name.blank()).forEach(Values::label);
+    Scheduling.tolerations(spec.tolerations());
+    Dns.hostAliases(spec.hostAliases());
+    subdomains(spec.priorityClassName());
+    var runtime = spec.runtimeClassName();
     if (spec.exact() ? runtime.present() : !runtime.blank()) {
       Values.subdomain(runtime);
     }
   }
 
-  private static void subdomains(FieldValue spec, String... names) {
-    List.of(names).stream().map(spec::at).filter(name -> !name.blank()).forEach(Values::subdomain);
+  private static void subdomains(FieldValue... names) {
+    Stream.of(names).filter(name -> !name.blank()).forEach(Values::subdomain);
   }
 
   /** On the host's network a port is what it is; a template may leave it to be filled in. */
-  private static void hostPorts(FieldValue spec, boolean ofPod) {
-    if (!spec.at("hostNetwork").flag()) {
+  private static void hostPorts(PodSpecField spec, boolean ofPod) {
+    if (!spec.hostNetwork().flag()) {
       return;
     }
-    for (var container : spec.at("containers").items()) {
-      for (var port : container.at("ports").items()) {
-        var host = port.at("hostPort");
-        if ((ofPod || host.number() != 0) && host.number() != port.at("containerPort").number()) {
+    for (var container : spec.containers()) {
+      for (var port : container.ports()) {
+        var host = port.hostPort();
+        if ((ofPod || host.number() != 0) && host.number() != port.containerPort().number()) {
           host.orZero().invalid("must match `containerPort` when `hostNetwork` is true");
         }
       }

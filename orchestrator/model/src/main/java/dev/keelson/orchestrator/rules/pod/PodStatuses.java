@@ -5,7 +5,16 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerStatusField;
+import dev.keelson.orchestrator.rules.fields.core.v1.LinuxContainerUserField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodConditionField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodIPField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodStatusField;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashSet;
 import java.util.List;
@@ -14,66 +23,67 @@ import java.util.List;
 final class PodStatuses {
   private PodStatuses() {}
 
-  static void changed(FieldValue pod, FieldValue old) {
-    var status = pod.at("status");
-    var spec = old.at("spec");
-    conditions(status.at("conditions"), old.at("status", "conditions"));
-    if (!pod.at("spec", "nodeName").is(spec.at("nodeName").text())) {
-      status.at("nodeName").forbidden("may not be changed directly");
+  static void changed(PodField pod, PodField old) {
+    var status = pod.status();
+    var spec = old.spec();
+    conditions(status.conditions(), old.status().conditions());
+    if (!pod.spec().nodeName().is(spec.nodeName().text())) {
+      status.misspelled("nodeName").forbidden("may not be changed directly");
     }
-    var nominated = status.at("nominatedNodeName");
-    if (!nominated.blank() && !nominated.is(old.at("status", "nominatedNodeName").text())) {
+    var nominated = status.nominatedNodeName();
+    if (!nominated.blank() && !nominated.is(old.status().nominatedNodeName().text())) {
       Values.subdomain(nominated);
-      if (pod.enabled(Feature.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING) && !spec.at("nodeName").blank()) {
+      if (pod.enabled(Feature.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING) && !spec.nodeName().blank()) {
         nominated.forbidden("may not be set on pods that are already bound to a node");
       }
     }
-    generation(status.at("observedGeneration"));
-    Values.unchanged(status.at("qosClass"), old.at("status", "qosClass"));
-    ended(status, old, "container", spec.at("restartPolicy").text());
+    generation(status.observedGeneration());
+    Values.unchanged(status.qosClass(), old.status().qosClass());
+    ended(status.containerStatuses(), old, spec.containers(), spec.restartPolicy().text());
     if (pod.exact() && runsOnce(spec)) {
-      ended(status, old, "initContainer", "Never");
+      ended(status.initContainerStatuses(), old, spec.initContainers(), "Never");
     }
-    ended(status, old, "ephemeralContainer", "Never");
+    ended(status.ephemeralContainerStatuses(), old, Containers.ephemeralOf(spec), "Never");
     addresses(status);
-    ResourceClaims.ofStatus(status.at("resourceClaimStatuses"), spec.at("resourceClaims"));
-    for (var list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
-      status.at(list).items().forEach(container -> user(container.at("user", "linux")));
+    ResourceClaims.ofStatus(status.resourceClaimStatuses(), spec.resourceClaims());
+    for (var list : List.of(status.containerStatuses(), status.initContainerStatuses(),
+        status.ephemeralContainerStatuses())) {
+      list.forEach(container -> user(container.user().linux()));
     }
   }
 
   /** Types that are stored already stay valid. */
-  private static void conditions(FieldValue conditions, FieldValue old) {
+  private static void conditions(ListField<PodConditionField> conditions, ListField<PodConditionField> old) {
     var stored = new HashSet<String>();
-    old.node().forEach(condition -> stored.add(condition.path("type").asText("")));
-    for (var condition : conditions.items()) {
-      var type = condition.at("type");
+    old.forEach(condition -> stored.add(condition.type().text()));
+    for (var condition : conditions) {
+      var type = condition.type();
       if (type.exact() && !stored.contains(type.text())) {
-        Values.qualifiedName(condition.at("Type").with(type.node()));
+        Values.qualifiedName(condition.misspelled("Type").with(type.node()));
       }
-      generation(condition.at("observedGeneration"));
+      generation(condition.observedGeneration());
     }
   }
 
-  private static void addresses(FieldValue status) {
+  private static void addresses(PodStatusField status) {
     if (!status.exact()) {
       return;
     }
-    for (var list : List.of("podIPs", "hostIPs")) {
-      status.at(list).items().forEach(item -> Addresses.ip(item.with(item.at("ip").node())));
-      families(status.at(list));
+    for (var list : List.of(status.podIPs(), status.hostIPs().as(PodIPField::new))) {
+      list.forEach(item -> Addresses.ip(item.with(item.ip().node())));
+      families(list);
     }
-    var first = status.at("hostIPs").at(0).at("ip");
-    if (!status.at("hostIPs").blank() && !first.is(status.at("hostIP").text())) {
+    var first = status.hostIPs().at(0).ip();
+    if (!status.hostIPs().blank() && !first.is(status.hostIP().text())) {
       first.invalid("must be equal to `hostIP`");
     }
   }
 
-  private static void families(FieldValue list) {
+  private static void families(ListField<PodIPField> list) {
     if (list.size() < 2) {
       return;
     }
-    var addresses = list.items().stream().map(item -> item.at("ip").text()).toList();
+    var addresses = list.stream().map(item -> item.ip().text()).toList();
     // Leading zeros have their own error, and leave no doubt about the family.
     var invalid = addresses.stream()
         .filter(address -> IpSyntax.parse(address.replaceAll("\\b0+(?=\\d)", "")).isEmpty()).findFirst();
@@ -92,41 +102,42 @@ final class PodStatuses {
     }
   }
 
-  private static void user(FieldValue user) {
-    Values.accountId(user.at("uid"));
-    Values.accountId(user.at("gid"));
-    user.at("supplementalGroups").items().forEach(Values::accountId);
+  private static void user(LinuxContainerUserField user) {
+    Values.accountId(user.uid());
+    Values.accountId(user.gid());
+    user.supplementalGroups().forEach(Values::accountId);
   }
 
   /** Any other pod gets a new sandbox when it loses one, and the agent then runs its init containers again. */
-  private static boolean runsOnce(FieldValue spec) {
-    return spec.at("containers").items().stream().map(container -> container.at("restartPolicy"))
-        .allMatch(own -> (own.present() ? own : spec.at("restartPolicy")).is("Never"))
-        && Containers.all(spec).stream().allMatch(container -> container.at("restartPolicyRules").blank());
+  private static boolean runsOnce(PodSpecField spec) {
+    return spec.containers().stream().map(container -> container.restartPolicy())
+        .allMatch(own -> (own.present() ? own : spec.restartPolicy()).is("Never"))
+        && Containers.all(spec).stream().allMatch(container -> container.restartPolicyRules().blank());
   }
 
   /** A container that is done stays done, unless a policy or a rule starts it again. */
-  private static void ended(FieldValue status, FieldValue old, String kind, String podPolicy) {
-    var list = kind + "Statuses";
-    for (int i = 0; i < old.at("status", list).size(); i++) {
-      var before = old.at("status", list).at(i);
-      var terminated = before.at("state", "terminated");
-      var name = before.at("name").text();
-      if (!terminated.present()
-          || restarts(old.at("spec"), kind, name, podPolicy, terminated.at("exitCode").number())) {
+  private static void ended(
+      ListField<ContainerStatusField> statuses, PodField old, ListField<ContainerField> containers, String podPolicy) {
+    var stored = statuses.in(old.status());
+    for (int i = 0; i < stored.size(); i++) {
+      var before = stored.at(i);
+      var terminated = before.state().terminated();
+      var name = before.name().text();
+      if (!terminated.present() || restarts(old.spec(), containers, name, podPolicy, terminated.exitCode().number())) {
         continue;
       }
-      for (var after : status.at(list).items()) {
-        if (after.at("name").is(name) && !after.at("state", "terminated").present()) {
-          after.shownAs(status.at(list).at(i)).at("state").forbidden("may not be transitioned to non-terminated state");
+      for (var after : statuses) {
+        if (after.name().is(name) && !after.state().terminated().present()) {
+          after.shownAs(statuses.at(i)).state().forbidden("may not be transitioned to non-terminated state");
         }
       }
     }
   }
 
-  private static boolean restarts(FieldValue spec, String kind, String name, String podPolicy, long exitCode) {
-    var container = spec.at(kind + "s").items().stream().filter(each -> each.at("name").is(name)).findFirst()
-        .orElseGet(() -> spec.with(MissingNode.getInstance()));
+  private static boolean restarts(PodSpecField spec, ListField<ContainerField> containers, String name,
+      String podPolicy, long exitCode) {
+    var container = containers.stream().filter(each -> each.name().is(name)).findFirst()
+        .orElseGet(() -> containers.at(0).with(MissingNode.getInstance()));
     return RestartRules.restarts(container, podPolicy, exitCode) || RestartRules.canRestartAll(spec);
   }
 }

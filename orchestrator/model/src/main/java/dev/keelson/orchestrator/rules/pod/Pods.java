@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeField;
 import java.util.List;
 
 /** Validates pods: what is not part of their spec. */
@@ -10,39 +13,39 @@ public final class Pods {
 
   private Pods() {}
 
-  public static void created(FieldValue pod) {
+  public static void created(PodField pod) {
     common(pod);
     AppArmorAnnotations.created(pod);
-    var spec = pod.at("spec");
+    var spec = pod.spec();
     LabelKeys.check(spec);
-    if (!spec.at("ephemeralContainers").blank()) {
-      spec.at("ephemeralContainers").forbidden("cannot be set on create");
+    if (!spec.ephemeralContainers().blank()) {
+      spec.ephemeralContainers().forbidden("cannot be set on create");
     }
-    if (!spec.at("nodeName").blank() && !spec.at("schedulingGates").blank()) {
-      spec.at("nodeName").forbidden("cannot be set until all schedulingGates have been cleared");
+    if (!spec.nodeName().blank() && !spec.schedulingGates().blank()) {
+      spec.nodeName().forbidden("cannot be set until all schedulingGates have been cleared");
     }
   }
 
   /** The rules for every version of a pod. */
-  public static void common(FieldValue pod) {
+  public static void common(PodField pod) {
     annotations(pod);
-    var spec = pod.at("spec");
+    var spec = pod.spec();
     PodSpecs.spec(spec, true);
-    Volumes.claimNames(spec.at("volumes"), pod.at("metadata", "name").text());
-    if (spec.at("serviceAccountName").blank()) {
-      tokensWithoutAccount(spec.at("volumes"));
+    Volumes.claimNames(spec.volumes(), pod.metadata().name().text());
+    if (spec.serviceAccountName().blank()) {
+      tokensWithoutAccount(spec.volumes());
     }
-    for (var list : List.of("containers", "initContainers", "ephemeralContainers")) {
-      spec.at(list).items().forEach(container -> trimmed(container.at("image")));
+    for (var list : List.of(spec.containers(), spec.initContainers(), Containers.ephemeralOf(spec))) {
+      list.forEach(container -> trimmed(container.image()));
     }
   }
 
-  private static void annotations(FieldValue pod) {
-    var annotations = pod.at("metadata", "annotations");
-    if (annotations.key(MIRROR).present() && pod.at("spec", "nodeName").blank()) {
+  private static void annotations(PodField pod) {
+    var annotations = pod.metadata().annotations();
+    if (annotations.key(MIRROR).present() && pod.spec().nodeName().blank()) {
       annotations.key(MIRROR).invalid("must set spec.nodeName if mirror pod annotation is set");
     }
-    if (annotations.key(MIRROR).present() && !pod.at("spec", "resourceClaims").blank()) {
+    if (annotations.key(MIRROR).present() && !pod.spec().resourceClaims().blank()) {
       pod.key("").forbidden("static pods do not support resource claims");
     }
     var cost = annotations.key(DELETION_COST);
@@ -60,11 +63,11 @@ public final class Pods {
     }
   }
 
-  private static void tokensWithoutAccount(FieldValue volumes) {
-    for (var volume : volumes.items()) {
-      for (var source : volume.at("projected", "sources").items()) {
-        if (source.at("serviceAccountToken").present()) {
-          source.at("serviceAccountToken").forbidden("must not be specified when serviceAccountName is not set");
+  private static void tokensWithoutAccount(ListField<VolumeField> volumes) {
+    for (var volume : volumes) {
+      for (var source : volume.projected().sources()) {
+        if (source.serviceAccountToken().present()) {
+          source.serviceAccountToken().forbidden("must not be specified when serviceAccountName is not set");
         }
       }
     }

@@ -3,7 +3,10 @@ package dev.keelson.orchestrator.rules.pod;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.Addresses;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerPortField;
 import dev.keelson.orchestrator.value.Identifiers;
 import java.util.HashSet;
 import java.util.Set;
@@ -14,10 +17,10 @@ public final class Ports {
 
   private Ports() {}
 
-  static void check(FieldValue ports) {
+  static void check(ListField<ContainerPortField> ports) {
     var names = new HashSet<String>();
-    for (var port : ports.items()) {
-      var name = port.at("name");
+    for (var port : ports) {
+      var name = port.name();
       if (!name.blank()) {
         var problems = Identifiers.portName(name.text());
         name.invalid(problems);
@@ -25,26 +28,26 @@ public final class Ports {
           name.duplicate();
         }
       }
-      if (port.at("containerPort").number() == 0) {
-        port.at("containerPort").required("");
+      if (port.containerPort().number() == 0) {
+        port.containerPort().required("");
       } else {
-        Values.portNumber(port.at("containerPort"));
+        Values.portNumber(port.containerPort());
       }
-      if (port.at("hostPort").number() != 0) {
-        Values.portNumber(port.at("hostPort"));
+      if (port.hostPort().number() != 0) {
+        Values.portNumber(port.hostPort());
       }
-      Values.oneOf(port.at("protocol"), PROTOCOLS);
-      if (!port.at("hostIP").blank()) {
-        Addresses.ip(port.at("hostIP"));
+      Values.oneOf(port.protocol(), PROTOCOLS);
+      if (!port.hostIP().blank()) {
+        Addresses.ip(port.hostIP());
       }
     }
   }
 
   /** @param taken what other containers of the pod have; grows */
-  static void hostPorts(FieldValue container, Set<String> taken) {
-    for (var port : container.at("ports").items()) {
-      var host = port.at("hostPort");
-      var key = port.at("protocol").text() + "/" + port.at("hostIP").text() + "/" + host.number();
+  static void hostPorts(ContainerField container, Set<String> taken) {
+    for (var port : container.ports()) {
+      var host = port.hostPort();
+      var key = port.protocol().text() + "/" + port.hostIP().text() + "/" + host.number();
       if (host.number() != 0 && !taken.add(key)) {
         host.duplicate(TextNode.valueOf(key));
       }

@@ -1,10 +1,20 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ClusterTrustBundleProjectionField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ConfigMapProjectionField;
+import dev.keelson.orchestrator.rules.fields.core.v1.DownwardAPIProjectionField;
+import dev.keelson.orchestrator.rules.fields.core.v1.DownwardAPIVolumeFileField;
+import dev.keelson.orchestrator.rules.fields.core.v1.KeyToPathField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ProjectedVolumeSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.SecretProjectionField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ServiceAccountTokenProjectionField;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Validates files that volumes create from secrets, config maps, fields of the pod, and tokens. */
 final class Projections {
@@ -13,59 +23,62 @@ final class Projections {
   private static final long TOKEN_SECONDS_MAX = 1L << 32;
   private static final Set<String> FIELDS =
       Set.of("metadata.name", "metadata.namespace", "metadata.labels", "metadata.annotations", "metadata.uid");
-  private static final List<String> TYPES =
-      List.of("secret", "configMap", "downwardAPI", "serviceAccountToken", "clusterTrustBundle", "podCertificate");
 
   private Projections() {}
 
-  static void check(FieldValue projected) {
-    mode(projected.at("defaultMode"));
+  static void check(ProjectedVolumeSourceField projected) {
+    mode(projected.defaultMode());
     if (projected.exact()) {
       distinctPaths(projected);
     }
-    for (var source : projected.at("sources").items()) {
+    for (var source : projected.sources()) {
       // A source is empty if its feature is off.
-      var present = TYPES.stream().filter(type -> source.at(type).present()).toList();
+      var present = Stream.of(source.secret(), source.configMap(), source.downwardAPI(), source.serviceAccountToken(),
+          source.clusterTrustBundle(), source.podCertificate()).filter(FieldValue::present).toList();
       if (present.size() > 1 && !source.exact()) {
-        source.at(present.get(1)).forbidden("may not specify more than 1 volume type");
+        present.get(1).forbidden("may not specify more than 1 volume type");
         continue;
       }
-      present.forEach(type -> one(type, source.at(type), projected));
+      present.forEach(each -> one(each, projected));
       if (present.size() > 1) {
         source.forbidden("may not specify more than 1 volume type per source");
       }
     }
   }
 
-  private static void distinctPaths(FieldValue projected) {
+  private static void distinctPaths(ProjectedVolumeSourceField projected) {
     var paths = new HashSet<String>();
-    for (var source : projected.at("sources").items()) {
-      for (var type : List.of("secret", "configMap", "downwardAPI")) {
-        for (var item : source.at(type, "items").items()) {
-          var path = item.at("path");
-          if (!path.blank() && !paths.add(path.text())) {
-            var shown = type.equals("downwardAPI") ? path : source.at(type, "name");
-            projected.invalid(shown.text(), "conflicting duplicate paths");
-          }
-        }
+    BiConsumer<FieldValue, FieldValue> add = (path, shown) -> {
+      if (!path.blank() && !paths.add(path.text())) {
+        projected.invalid(shown.text(), "conflicting duplicate paths");
       }
+    };
+    for (var source : projected.sources()) {
+      source.secret().itemsField().forEach(item -> add.accept(item.pathField(), source.secret().name()));
+      source.configMap().itemsField().forEach(item -> add.accept(item.pathField(), source.configMap().name()));
+      source.downwardAPI().itemsField().forEach(item -> add.accept(item.pathField(), item.pathField()));
     }
   }
 
-  private static void one(String type, FieldValue source, FieldValue projected) {
-    switch (type) {
-      case "secret", "configMap" -> {
-        Values.requiredText(source.at("name"));
-        source.at("items").items().forEach(Projections::keyToPath);
-      }
-      case "downwardAPI" -> downwardFiles(source);
-      case "serviceAccountToken" -> token(source, source.at("path").shownAs(projected.at("path")));
-      default -> Values.requiredText(source.at("path"));
+  private static void one(FieldValue source, ProjectedVolumeSourceField projected) {
+    switch (source) {
+      case SecretProjectionField secret -> keys(secret.name(), secret.itemsField());
+      case ConfigMapProjectionField map -> keys(map.name(), map.itemsField());
+      case DownwardAPIProjectionField downward -> downwardFiles(downward, downward.itemsField());
+      case ServiceAccountTokenProjectionField token ->
+          token(token, token.pathField().shownAs(projected.misspelled("path")));
+      case ClusterTrustBundleProjectionField bundle -> Values.requiredText(bundle.pathField());
+      default -> { } // the server drops podCertificate, whose feature is off
     }
   }
 
-  private static void token(FieldValue source, FieldValue path) {
-    var seconds = source.at("expirationSeconds");
+  private static void keys(FieldValue name, ListField<KeyToPathField> items) {
+    Values.requiredText(name);
+    items.forEach(Projections::keyToPath);
+  }
+
+  private static void token(ServiceAccountTokenProjectionField source, FieldValue path) {
+    var seconds = source.expirationSeconds();
     if (seconds.number() < TOKEN_SECONDS_MIN) {
       seconds.orZero().invalid("may not specify a duration less than 10 minutes");
     }
@@ -81,29 +94,29 @@ final class Projections {
     }
   }
 
-  static void keyToPath(FieldValue item) {
-    Values.requiredText(item.at("key"));
-    if (item.at("path").blank()) {
-      item.at("path").required("");
+  static void keyToPath(KeyToPathField item) {
+    Values.requiredText(item.key());
+    if (item.pathField().blank()) {
+      item.pathField().required("");
     } else {
-      Paths.file(item.at("path"));
+      Paths.file(item.pathField());
     }
-    mode(item.at("mode"));
+    mode(item.mode());
   }
 
-  static void downwardFiles(FieldValue source) {
-    source.at("items").items().forEach(item -> downwardFile(item.shownAs(source)));
+  static void downwardFiles(FieldValue source, ListField<DownwardAPIVolumeFileField> items) {
+    items.forEach(item -> downwardFile(item.shownAs(source)));
   }
 
-  private static void downwardFile(FieldValue item) {
-    var path = item.at("path");
+  private static void downwardFile(DownwardAPIVolumeFileField item) {
+    var path = item.pathField();
     if (path.blank()) {
       path.required("");
     } else {
       Paths.file(path);
     }
-    var field = item.at("fieldRef");
-    var resource = item.at("resourceFieldRef");
+    var field = item.fieldRef();
+    var resource = item.resourceFieldRef();
     if (field.present()) {
       Environment.field(field, FIELDS);
       if (resource.present()) {
@@ -114,7 +127,7 @@ final class Projections {
     } else {
       item.required("one of fieldRef and resourceFieldRef is required");
     }
-    mode(item.at("mode"));
+    mode(item.mode());
   }
 
   static void mode(FieldValue mode) {

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodResourceClaimField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodResourceClaimStatusField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ResourceClaimField;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,15 +17,12 @@ import java.util.stream.Stream;
 
 /** Validates a pod's resource claims, and the references to them in containers and in the status. */
 final class ResourceClaims {
-  private static final String CLAIM = "resourceClaimName";
-  private static final String TEMPLATE = "resourceClaimTemplateName";
-
   private ResourceClaims() {}
 
-  static void ofPod(FieldValue claims) {
+  static void ofPod(ListField<PodResourceClaimField> claims) {
     var names = new HashSet<String>();
-    for (var claim : claims.items()) {
-      var name = claim.at("name");
+    for (var claim : claims) {
+      var name = claim.name();
       if (name.blank()) {
         name.required("");
       } else if (!names.add(name.text())) {
@@ -29,25 +30,27 @@ final class ResourceClaims {
       } else {
         Values.label(name);
       }
-      var sources = Stream.of(CLAIM, TEMPLATE).map(claim::at).filter(FieldValue::present).toList();
+      var sources = Stream.of(claim.resourceClaimName(), claim.resourceClaimTemplateName())
+          .filter(FieldValue::present).toList();
       if (sources.size() > 1) {
-        claim.invalid(shown(claim), "at most one of `" + CLAIM + "` or `" + TEMPLATE + "` may be specified");
+        claim.invalid(shown(claim),
+            "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified");
       } else if (sources.isEmpty()) {
-        claim.invalid(shown(claim), "must specify one of: `" + CLAIM + "`, `" + TEMPLATE + "`");
+        claim.invalid(shown(claim), "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
       }
       sources.forEach(Values::subdomain);
     }
   }
 
   /** With the field names of Kubernetes' internal type. */
-  private static JsonNode shown(FieldValue claim) {
-    return JsonNodeFactory.instance.objectNode().put("Name", claim.at("name").text())
-        .put("ResourceClaimName", claim.at(CLAIM).node().textValue())
-        .put("ResourceClaimTemplateName", claim.at(TEMPLATE).node().textValue());
+  private static JsonNode shown(PodResourceClaimField claim) {
+    return JsonNodeFactory.instance.objectNode().put("Name", claim.name().text())
+        .put("ResourceClaimName", claim.resourceClaimName().node().textValue())
+        .put("ResourceClaimTemplateName", claim.resourceClaimTemplateName().node().textValue());
   }
 
   /** A container uses a claim either whole or by some of its requests. */
-  static void ofContainer(FieldValue claims, FieldValue podClaims) {
+  static void ofContainer(ListField<ResourceClaimField> claims, ListField<PodResourceClaimField> podClaims) {
     if (claims.blank()) {
       return;
     }
@@ -56,9 +59,9 @@ final class ResourceClaims {
         + (known.isEmpty() ? " which is empty" : ": " + String.join(", ", known));
     var used = new HashSet<String>();
     var references = new HashSet<String>();
-    for (var claim : claims.items()) {
-      var name = claim.with(claim.at("name").node());
-      var request = claim.at("request");
+    for (var claim : claims) {
+      var name = claim.with(claim.name().node());
+      var request = claim.request();
       if (name.blank()) {
         claim.required("");
         continue;
@@ -80,25 +83,25 @@ final class ResourceClaims {
     }
   }
 
-  static void ofStatus(FieldValue statuses, FieldValue podClaims) {
+  static void ofStatus(ListField<PodResourceClaimStatusField> statuses, ListField<PodResourceClaimField> podClaims) {
     var known = names(podClaims);
     var seen = new HashSet<String>();
-    for (var status : statuses.items()) {
-      var name = status.at("name");
+    for (var status : statuses) {
+      var name = status.name();
       if (!known.contains(name.text())) {
         name.invalid("must match the name of an entry in `spec.resourceClaims`");
       }
       if (!seen.add(name.text())) {
         name.duplicate();
       }
-      if (status.at(CLAIM).present()) {
-        Values.subdomain(name.with(status.at(CLAIM).node()));
+      if (status.resourceClaimName().present()) {
+        Values.subdomain(name.with(status.resourceClaimName().node()));
       }
     }
   }
 
-  private static Set<String> names(FieldValue podClaims) {
-    return podClaims.items().stream().map(claim -> claim.at("name").text()).filter(name -> !name.isEmpty())
+  private static Set<String> names(ListField<PodResourceClaimField> podClaims) {
+    return podClaims.stream().map(claim -> claim.name().text()).filter(name -> !name.isEmpty())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -1,14 +1,20 @@
 package dev.keelson.orchestrator.rules.pod;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerResizePolicyField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodResourceClaimField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ResourceRequirementsField;
+import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
 import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.view.MapView;
+import dev.keelson.orchestrator.view.ValueType;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,22 +27,22 @@ final class Resources {
 
   private Resources() {}
 
-  static void container(FieldValue resources, FieldValue podClaims) {
-    requirements(resources, podClaims, Amounts::containerResource);
+  static void container(ResourceRequirementsField resources, ListField<PodResourceClaimField> podClaims) {
+    requirements(resources, Amounts::containerResource);
+    ResourceClaims.ofContainer(resources.claims(), podClaims);
   }
 
-  private static void requirements(FieldValue resources, FieldValue podClaims, BiConsumer<String, FieldValue> names) {
-    for (var name : resources.at("limits").keys()) {
-      names.accept(name, resources.at("limits").key(name));
-      amount(name, resources.at("limits").key(name));
+  private static void requirements(ResourceRequirementsField resources, BiConsumer<String, FieldValue> names) {
+    for (var name : resources.limits().keys()) {
+      names.accept(name, resources.limits().key(name));
+      amount(name, resources.limits().key(name));
     }
-    for (var name : resources.at("requests").keys()) {
-      names.accept(name, resources.at("requests").key(name));
-      amount(name, resources.at("requests").key(name));
+    for (var name : resources.requests().keys()) {
+      names.accept(name, resources.requests().key(name));
+      amount(name, resources.requests().key(name));
       withinLimit(name, resources);
     }
     hugePages(resources);
-    ResourceClaims.ofContainer(resources.at("claims"), podClaims);
   }
 
   private static void amount(String name, FieldValue amount) {
@@ -53,13 +59,13 @@ final class Resources {
         || (asked.get().amount().remainder(size.get().amount()).compareTo(BigDecimal.ZERO) == 0);
   }
 
-  private static void withinLimit(String name, FieldValue resources) {
-    var requests = resources.at("requests");
-    var limit = resources.at("limits").key(name);
+  private static void withinLimit(String name, ResourceRequirementsField resources) {
+    var requests = resources.requests();
+    var limit = resources.limits().key(name);
     var shared = Amounts.mayBeOvercommitted(name);
     if (!limit.present()) {
       if (!shared) {
-        resources.at("limits").required("Limit must be set for non overcommitable resources");
+        resources.limits().required("Limit must be set for non overcommitable resources");
       }
       return;
     }
@@ -72,30 +78,31 @@ final class Resources {
     }
   }
 
-  private static void hugePages(FieldValue resources) {
-    var names = Stream.of("limits", "requests").flatMap(list -> resources.at(list).keys().stream()).toList();
+  private static void hugePages(ResourceRequirementsField resources) {
+    var names = Stream.of(resources.limits(), resources.requests()).flatMap(list -> list.keys().stream()).toList();
     if (names.stream().anyMatch(Amounts::isHugePages) && names.stream().noneMatch(OF_PODS::contains)) {
       resources.forbidden("HugePages require cpu or memory");
     }
   }
 
   /** Of the pod as a whole. */
-  static void pod(FieldValue spec) {
-    var resources = spec.at("resources");
-    if (resources.present() && spec.at("os", "name").is("windows")) {
+  static void pod(PodSpecField spec) {
+    var resources = spec.resources();
+    if (resources.present() && spec.os().name().is("windows")) {
       resources.forbidden("may not be set for a windows pod");
     } else if (resources.present()) {
-      if (resources.at("claims").present()) {
-        resources.at("claims").forbidden("claims may not be set for Resources at pod-level");
+      if (resources.claims().present()) {
+        resources.claims().forbidden("claims may not be set for Resources at pod-level");
       }
-      requirements(resources, spec.at("resourceClaims"), Resources::podResource);
+      requirements(resources, Resources::podResource);
+      ResourceClaims.ofContainer(resources.claims(), spec.resourceClaims());
       try {
         coverContainers(spec);
       } catch (InvalidValue _) {
         resources.invalidWhole("cannot be compared with the containers' resources, which are not all quantities");
       }
     }
-    var overhead = spec.at("overhead");
+    var overhead = spec.overhead();
     if (overhead.present() && spec.exact()) {
       overhead(overhead);
     } else {
@@ -104,8 +111,8 @@ final class Resources {
   }
 
   static void overhead(FieldValue amounts) {
-    container(amounts.with(JsonNodeFactory.instance.objectNode().set("limits", amounts.node())),
-        amounts.with(MissingNode.getInstance()));
+    var resources = ResourceRequirements.empty().setLimits(new MapView<>(amounts.node(), ValueType.QUANTITY));
+    requirements(ResourceRequirementsField.of(amounts.with(resources.json())), Amounts::containerResource);
   }
 
   private static void podResource(String name, FieldValue place) {
@@ -116,20 +123,20 @@ final class Resources {
     }
   }
 
-  private static void coverContainers(FieldValue spec) {
-    var resources = spec.at("resources");
-    PodAmounts.containerRequests(spec.node()).byName()
-        .forEach((name, sum) -> atLeast(resources.at("requests").key(name), sum, "requests"));
+  private static void coverContainers(PodSpecField spec) {
+    var resources = spec.resources();
+    PodAmounts.containerRequests(spec.view()).byName()
+        .forEach((name, sum) -> atLeast(resources.requests().key(name), sum, "requests"));
     // Unlike CPU and memory, huge pages cannot be overcommitted.
-    PodAmounts.containerLimits(spec.node()).filter(entry -> Amounts.isHugePages(entry.getKey())).byName()
-        .forEach((name, sum) -> atLeast(resources.at("limits").key(name), sum, "limits"));
-    var containers = spec.at("containers").items();
+    PodAmounts.containerLimits(spec.view()).filter(entry -> Amounts.isHugePages(entry.getKey())).byName()
+        .forEach((name, sum) -> atLeast(resources.limits().key(name), sum, "limits"));
+    var containers = spec.containers();
     for (int i = 0; i < containers.size(); i++) {
-      var limits = containers.get(i).at("resources", "limits");
+      var limits = containers.at(i).resources().limits();
       for (var name : limits.keys()) {
-        var ofPod = resources.at("limits").key(name);
+        var ofPod = resources.limits().key(name);
         if (ofPod.present() && Amounts.compare(limits.key(name), ofPod) > 0) {
-          resources.at("containers").at(i).key(name).at("limits") // Kubernetes' path, which no object has
+          resources.misspelled("containers").at(i).key(name).misspelled("limits")
               .invalid(limits.key(name).text(), "must be less than or equal to pod limits of " + ofPod.text());
         }
       }
@@ -142,15 +149,15 @@ final class Resources {
     }
   }
 
-  static void resizing(FieldValue policies, FieldValue podRestartPolicy) {
+  static void resizing(ListField<ContainerResizePolicyField> policies, FieldValue podRestartPolicy) {
     var names = new HashSet<String>();
-    for (var policy : policies.items()) {
-      var resource = policy.at("resourceName");
+    for (var policy : policies) {
+      var resource = policy.resourceName();
       if (!names.add(resource.text())) {
         policy.with(resource.node()).duplicate();
       }
       Values.oneOf(policies.with(resource.node()), OF_PODS);
-      var restart = policies.with(policy.at("restartPolicy").node());
+      var restart = policies.with(policy.restartPolicy().node());
       Values.oneOf(restart, Set.of("NotRequired", "RestartContainer"));
       if (podRestartPolicy.is("Never") && !restart.is("NotRequired")) {
         restart.invalid("must be 'NotRequired' when `restartPolicy` is 'Never'");

@@ -2,8 +2,18 @@ package dev.keelson.orchestrator.rules.pod;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.AffinityField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeSelectorField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeSelectorRequirementField;
+import dev.keelson.orchestrator.rules.fields.core.v1.NodeSelectorTermField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodAffinityField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodAffinityTermField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSchedulingGateField;
+import dev.keelson.orchestrator.rules.fields.core.v1.TolerationField;
+import dev.keelson.orchestrator.rules.fields.core.v1.TopologySpreadConstraintField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.Names;
 import java.util.HashMap;
@@ -14,42 +24,40 @@ import java.util.Set;
 /** Validates affinity, tolerations and topology spread. */
 public final class Scheduling {
   private static final int WEIGHT_MAX = 100;
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
   static final List<String> EFFECTS = List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
 
   private Scheduling() {}
 
-  static void affinity(FieldValue affinity) {
-    var nodes = affinity.at("nodeAffinity");
-    if (nodes.at(REQUIRED).present()) {
-      nodeSelector(nodes.at(REQUIRED));
+  static void affinity(AffinityField affinity) {
+    var nodes = affinity.nodeAffinity();
+    if (nodes.requiredDuringSchedulingIgnoredDuringExecution().present()) {
+      nodeSelector(nodes.requiredDuringSchedulingIgnoredDuringExecution());
     }
-    for (var preferred : nodes.at(PREFERRED).items()) {
-      weight(preferred.at("weight"));
-      nodeTerm(preferred.at("preference"), false);
+    for (var preferred : nodes.preferredDuringSchedulingIgnoredDuringExecution()) {
+      weight(preferred.weight());
+      nodeTerm(preferred.preference(), false);
     }
-    pods(affinity.at("podAffinity"));
-    pods(affinity.at("podAntiAffinity"));
+    pods(affinity.podAffinity());
+    pods(PodAffinityField.of(affinity.podAntiAffinity()));
   }
 
   /** As in affinity and in persistent volumes. */
-  public static void nodeSelector(FieldValue selector) {
-    var terms = selector.at("nodeSelectorTerms");
+  public static void nodeSelector(NodeSelectorField selector) {
+    var terms = selector.nodeSelectorTerms();
     if (terms.blank()) {
       terms.required("must have at least one node selector term");
     }
-    terms.items().forEach(term -> nodeTerm(term, true));
+    terms.forEach(term -> nodeTerm(term, true));
   }
 
-  private static void nodeTerm(FieldValue term, boolean strict) {
-    term.at("matchExpressions").items().forEach(requirement -> nodeRequirement(requirement, strict));
-    term.at("matchFields").items().forEach(Scheduling::nodeField);
+  private static void nodeTerm(NodeSelectorTermField term, boolean strict) {
+    term.matchExpressions().forEach(requirement -> nodeRequirement(requirement, strict));
+    term.matchFields().forEach(Scheduling::nodeField);
   }
 
-  private static void nodeRequirement(FieldValue requirement, boolean strict) {
-    var values = requirement.at("values");
-    switch (requirement.at("operator").text()) {
+  private static void nodeRequirement(NodeSelectorRequirementField requirement, boolean strict) {
+    var values = requirement.values();
+    switch (requirement.operator().text()) {
       case "In", "NotIn" -> {
         if (values.blank()) {
           values.required("must be specified when `operator` is 'In' or 'NotIn'");
@@ -65,46 +73,46 @@ public final class Scheduling {
           values.required("must be specified single value when `operator` is 'Lt' or 'Gt'");
         }
       }
-      default -> requirement.at("operator").invalid("not a valid selector operator");
+      default -> requirement.operator().invalid("not a valid selector operator");
     }
-    Values.qualifiedName(requirement.at("key"));
+    Values.qualifiedName(requirement.key());
     if (strict) {
-      values.items().forEach(value -> value.invalid(Labels.value(value.text())));
+      values.forEach(value -> value.invalid(Labels.value(value.text())));
     }
   }
 
-  private static void nodeField(FieldValue requirement) {
-    var values = requirement.at("values");
-    if (!Set.of("In", "NotIn").contains(requirement.at("operator").text())) {
-      requirement.at("operator").invalid("not a valid selector operator");
+  private static void nodeField(NodeSelectorRequirementField requirement) {
+    var values = requirement.values();
+    if (!Set.of("In", "NotIn").contains(requirement.operator().text())) {
+      requirement.operator().invalid("not a valid selector operator");
     } else if (values.size() != 1) {
       values.required("must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
     }
-    if (requirement.at("key").is("metadata.name")) {
-      values.items().forEach(value -> value.invalid(Names.subdomain(value.text())));
+    if (requirement.key().is("metadata.name")) {
+      values.forEach(value -> value.invalid(Names.subdomain(value.text())));
     } else {
-      requirement.at("key").invalid("not a valid field selector key");
+      requirement.key().invalid("not a valid field selector key");
     }
   }
 
-  private static void pods(FieldValue affinity) {
-    affinity.at(REQUIRED).items().forEach(Scheduling::podTerm);
-    for (var preferred : affinity.at(PREFERRED).items()) {
-      weight(preferred.at("weight"));
-      podTerm(preferred.at("podAffinityTerm"));
+  private static void pods(PodAffinityField affinity) {
+    affinity.requiredDuringSchedulingIgnoredDuringExecution().forEach(Scheduling::podTerm);
+    for (var preferred : affinity.preferredDuringSchedulingIgnoredDuringExecution()) {
+      weight(preferred.weight());
+      podTerm(preferred.podAffinityTerm());
     }
   }
 
-  private static void podTerm(FieldValue term) {
-    LabelSelectors.check(term.at("labelSelector"));
-    LabelSelectors.check(term.at("namespaceSelector"));
-    for (var namespace : term.at("namespaces").items()) {
-      Names.label(namespace.text()).forEach(problem -> term.at("namespace").invalid(namespace.text(), problem));
+  private static void podTerm(PodAffinityTermField term) {
+    LabelSelectors.check(term.labelSelector());
+    LabelSelectors.check(term.namespaceSelector());
+    for (var namespace : term.namespaces()) {
+      Names.label(namespace.text()).forEach(problem -> term.misspelled("namespace").invalid(namespace.text(), problem));
     }
-    if (term.at("topologyKey").blank()) {
-      term.at("topologyKey").required("can not be empty");
+    if (term.topologyKey().blank()) {
+      term.topologyKey().required("can not be empty");
     }
-    Values.qualifiedName(term.at("topologyKey"));
+    Values.qualifiedName(term.topologyKey());
   }
 
   private static void weight(FieldValue weight) {
@@ -114,21 +122,21 @@ public final class Scheduling {
   }
 
   /** Of pods and of runtime classes. */
-  public static void tolerations(FieldValue tolerations) {
-    for (var toleration : tolerations.items()) {
-      var key = toleration.at("key");
-      var operator = toleration.at("operator");
+  public static void tolerations(ListField<TolerationField> tolerations) {
+    for (var toleration : tolerations) {
+      var key = toleration.key();
+      var operator = toleration.operator();
       if (!key.blank()) {
         Values.qualifiedName(key);
       } else if (!operator.is("Exists")) {
         operator.invalid("operator must be Exists when `key` is empty, which means"
             + " \"match all values and all keys\"");
       }
-      if (toleration.at("tolerationSeconds").present() && !toleration.at("effect").is("NoExecute")) {
-        toleration.at("effect").invalid("effect must be 'NoExecute' when `tolerationSeconds` is set");
+      if (toleration.tolerationSeconds().present() && !toleration.effect().is("NoExecute")) {
+        toleration.effect().invalid("effect must be 'NoExecute' when `tolerationSeconds` is set");
       }
-      operator(operator, toleration.at("value").text());
-      Values.supportedIfPresent(toleration.at("effect"), EFFECTS);
+      operator(operator, toleration.value().text());
+      Values.supportedIfPresent(toleration.effect(), EFFECTS);
     }
   }
 
@@ -149,32 +157,32 @@ public final class Scheduling {
     }
   }
 
-  static void spread(FieldValue constraints) {
+  static void spread(ListField<TopologySpreadConstraintField> constraints) {
     var latest = new HashMap<String, FieldValue>();
-    for (var constraint : constraints.items()) {
-      Values.positive(constraint.at("maxSkew"));
-      var key = constraint.at("topologyKey");
+    for (var constraint : constraints) {
+      Values.positive(constraint.maxSkew());
+      var key = constraint.topologyKey();
       if (key.blank()) {
         key.required("can not be empty");
       } else if (!key.exact()) {
         Values.qualifiedName(key);
       }
-      var action = constraint.at("whenUnsatisfiable");
+      var action = constraint.whenUnsatisfiable();
       Values.supported(action, Set.of("DoNotSchedule", "ScheduleAnyway"));
       var earlier = latest.put(key.text() + ", " + action.text(), constraint);
       if (earlier != null) {
-        constraint.shownAs(earlier).at("{topologyKey, whenUnsatisfiable}").duplicate(
+        constraint.shownAs(earlier).misspelled("{topologyKey, whenUnsatisfiable}").duplicate(
             JsonNodeFactory.instance.textNode("{" + key.text() + ", " + action.text() + "}"));
       }
       minDomains(constraint, action);
-      Values.supportedIfPresent(constraint.at("nodeAffinityPolicy"), Set.of("Honor", "Ignore"));
-      Values.supportedIfPresent(constraint.at("nodeTaintsPolicy"), Set.of("Honor", "Ignore"));
-      LabelSelectors.check(constraint.at("labelSelector"));
+      Values.supportedIfPresent(constraint.nodeAffinityPolicy(), Set.of("Honor", "Ignore"));
+      Values.supportedIfPresent(constraint.nodeTaintsPolicy(), Set.of("Honor", "Ignore"));
+      LabelSelectors.check(constraint.labelSelector());
     }
   }
 
-  private static void minDomains(FieldValue constraint, FieldValue action) {
-    var domains = constraint.at("minDomains");
+  private static void minDomains(TopologySpreadConstraintField constraint, FieldValue action) {
+    var domains = constraint.minDomains();
     if (domains.present()) {
       Values.positive(domains);
       if (!action.is("DoNotSchedule")) {
@@ -183,13 +191,13 @@ public final class Scheduling {
     }
   }
 
-  static void gates(FieldValue gates) {
+  static void gates(ListField<PodSchedulingGateField> gates) {
     var names = new HashSet<String>();
-    for (var gate : gates.items()) {
-      var name = gate.at("name").text();
+    for (var gate : gates) {
+      var name = gate.name().text();
       Labels.key(name).forEach(problem -> gate.invalid(name, problem));
       if (!names.add(name)) {
-        gate.with(gate.at("name").node()).duplicate();
+        gate.with(gate.name().node()).duplicate();
       }
     }
   }

@@ -3,87 +3,86 @@ package dev.keelson.orchestrator.rules.pod;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.AppArmorProfileField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.SeccompProfileField;
+import dev.keelson.orchestrator.rules.fields.core.v1.SecurityContextField;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Validates security contexts of pods and containers. */
 final class Security {
   private static final int SYSCTL_CHARACTERS_MAX = 253;
   private static final String SYSCTL = "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
   private static final Pattern SYSCTL_PATTERN = Pattern.compile(SYSCTL);
-  /** By the field that gives the pod the host's namespace, which these would then change. */
-  private static final Map<String, Pattern> SYSCTLS_OF_NAMESPACES = Map.of(
-      "hostNetwork", Pattern.compile("net[./].*"),
-      "hostIPC", Pattern.compile(
-          "kernel[./](sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)|fs[./]mqueue[./].*"));
+  private static final Pattern NETWORK_SYSCTLS = Pattern.compile("net[./].*");
+  private static final Pattern IPC_SYSCTLS =
+      Pattern.compile("kernel[./](sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)|fs[./]mqueue[./].*");
   private static final Set<String> PROFILES = Set.of("Localhost", "RuntimeDefault", "Unconfined");
 
   private Security() {}
 
-  static void pod(FieldValue spec) {
-    var context = spec.at("securityContext");
-    List.of("fsGroup", "runAsUser", "runAsGroup").forEach(field -> Values.accountId(context.at(field)));
-    context.at("supplementalGroups").items().forEach(Values::accountId);
-    if (spec.at("shareProcessNamespace").flag() && spec.at("hostPID").flag()) {
-      context.at("shareProcessNamespace").with(spec.at("shareProcessNamespace").node())
+  static void pod(PodSpecField spec) {
+    var context = spec.securityContext();
+    List.of(context.fsGroup(), context.runAsUser(), context.runAsGroup()).forEach(Values::accountId);
+    context.supplementalGroups().forEach(Values::accountId);
+    if (spec.shareProcessNamespace().flag() && spec.hostPID().flag()) {
+      context.misspelled("shareProcessNamespace").with(spec.shareProcessNamespace().node())
           .invalid("ShareProcessNamespace and HostPID cannot both be enabled");
     }
     sysctls(spec);
-    Values.supportedIfPresent(context.at("fsGroupChangePolicy"), Set.of("OnRootMismatch", "Always"));
-    profiles(context);
-    Values.supportedIfPresent(context.at("supplementalGroupsPolicy"), Set.of("Merge", "Strict"));
+    Values.supportedIfPresent(context.fsGroupChangePolicy(), Set.of("OnRootMismatch", "Always"));
+    profiles(context.seccompProfile(), context.appArmorProfile());
+    Values.supportedIfPresent(context.supplementalGroupsPolicy(), Set.of("Merge", "Strict"));
     // MountOption needs the feature SELinuxMount, which is off by default.
-    Values.supportedIfPresent(context.at("seLinuxChangePolicy"),
+    Values.supportedIfPresent(context.seLinuxChangePolicy(),
         spec.exact() ? Set.of("Recursive") : Set.of("Recursive", "MountOption"));
   }
 
-  static void userNamespace(FieldValue spec) {
-    if (!spec.at("hostUsers").present() || spec.at("hostUsers").flag()) {
+  static void userNamespace(PodSpecField spec) {
+    if (!spec.hostUsers().present() || spec.hostUsers().flag()) {
       maskedProc(spec);
       return;
     }
     var why = "when `hostUsers` is false";
-    for (var field : List.of("hostNetwork", "hostPID", "hostIPC")) {
-      if (spec.at(field).flag()) {
-        // Kubernetes' paths of the last two begin with a capital.
-        spec.at(field.equals("hostNetwork") ? field : "H" + field.substring(1)).forbidden(why);
-      }
-    }
-    Containers.all(spec).stream().map(container -> container.at("volumeDevices")).filter(devices -> !devices.blank())
+    Stream.of(spec.hostNetwork(), spec.misspelled("HostPID").with(spec.hostPID().node()),
+            spec.misspelled("HostIPC").with(spec.hostIPC().node()))
+        .filter(FieldValue::flag).forEach(field -> field.forbidden(why));
+    Containers.all(spec).stream().map(container -> container.volumeDevices()).filter(devices -> !devices.blank())
         .forEach(devices -> devices.forbidden(why));
   }
 
-  private static void maskedProc(FieldValue spec) {
+  private static void maskedProc(PodSpecField spec) {
     if (spec.exact() && spec.enabled(Feature.PROC_MOUNT_TYPE)) {
-      Containers.all(spec).stream().map(container -> container.at("securityContext", "procMount"))
+      Containers.all(spec).stream().map(container -> container.securityContext().procMount())
           .filter(mount -> mount.is("Unmasked"))
           .forEach(mount -> mount.invalid("`hostUsers` must be false to use `Unmasked`"));
     }
   }
 
-  static void container(FieldValue context) {
-    Values.accountId(context.at("runAsUser"));
-    Values.accountId(context.at("runAsGroup"));
-    profiles(context);
-    Values.supportedIfPresent(context.at("procMount"), Set.of("Default", "Unmasked"));
-    var escalation = context.at("allowPrivilegeEscalation");
+  static void container(SecurityContextField context) {
+    Values.accountId(context.runAsUser());
+    Values.accountId(context.runAsGroup());
+    profiles(context.seccompProfile(), context.appArmorProfile());
+    Values.supportedIfPresent(context.procMount(), Set.of("Default", "Unmasked"));
+    var escalation = context.allowPrivilegeEscalation();
     if (escalation.present() && !escalation.flag()) {
-      if (context.at("privileged").flag()) {
+      if (context.privileged().flag()) {
         context.invalid("cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
       }
-      if (Values.texts(context.at("capabilities", "add")).contains("CAP_SYS_ADMIN")) {
+      if (Values.texts(context.capabilities().add()).contains("CAP_SYS_ADMIN")) {
         context.invalid("cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN");
       }
     }
   }
 
-  private static void sysctls(FieldValue spec) {
+  private static void sysctls(PodSpecField spec) {
     var names = new HashSet<String>();
-    for (var sysctl : spec.at("securityContext", "sysctls").items()) {
-      var name = sysctl.at("name");
+    for (var sysctl : spec.securityContext().sysctls()) {
+      var name = sysctl.name();
       if (name.blank()) {
         name.required("");
       } else if (name.text().length() > SYSCTL_CHARACTERS_MAX || !SYSCTL_PATTERN.matcher(name.text()).matches()) {
@@ -91,33 +90,37 @@ final class Security {
       } else if (!names.add(name.text())) {
         name.duplicate();
       }
-      SYSCTLS_OF_NAMESPACES.forEach((host, sysctls) -> {
-        if (spec.exact() && spec.at(host).flag() && sysctls.matcher(name.text()).matches()) {
-          name.invalid("may not be specified when '" + host + "' is true");
-        }
-      });
+      notOfHost(name, NETWORK_SYSCTLS, spec.hostNetwork());
+      notOfHost(name, IPC_SYSCTLS, spec.hostIPC());
     }
   }
 
-  private static void profiles(FieldValue context) {
-    profile(context.at("seccompProfile"), "seccompProfile", "seccomp");
-    profile(context.at("appArmorProfile"), "appArmorProfile", "AppArmor");
+  /** @param host the field that gives the pod the host's namespace, which these sysctls would then change */
+  private static void notOfHost(FieldValue name, Pattern sysctls, FieldValue host) {
+    if (host.exact() && host.flag() && sysctls.matcher(name.text()).matches()) {
+      name.invalid("may not be specified when '" + host.fieldName() + "' is true");
+    }
   }
 
-  private static void profile(FieldValue profile, String field, String name) {
+  private static void profiles(SeccompProfileField seccomp, AppArmorProfileField appArmor) {
+    profile(seccomp, "seccomp");
+    profile(SeccompProfileField.of(appArmor), "AppArmor");
+  }
+
+  private static void profile(SeccompProfileField profile, String name) {
     if (!profile.present()) {
       return;
     }
-    var type = profile.at("type");
+    var type = profile.type();
     if (type.blank()) {
-      type.required("type is required when " + field + " is set");
+      type.required("type is required when " + profile.fieldName() + " is set");
     } else {
       Values.supported(type, PROFILES);
     }
     if (profile.exact() && name.equals("AppArmor") && !PROFILES.contains(type.text())) {
       return;
     }
-    var local = profile.at("localhostProfile");
+    var local = profile.localhostProfile();
     boolean missing = (local.exact() && name.equals("seccomp")) ? !local.present() : local.blank();
     if (type.is("Localhost") && missing) {
       local.required("must be set when " + name + " type is Localhost");

@@ -3,8 +3,12 @@ package dev.keelson.orchestrator.rules.pod;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.TypedLocalObjectReferenceField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,27 +22,27 @@ public final class VolumeClaims {
 
   private VolumeClaims() {}
 
-  public static void check(FieldValue claim) {
-    spec(claim.at("spec"), claim.exact());
+  public static void check(PersistentVolumeClaimField claim) {
+    spec(claim.spec(), claim.exact());
   }
 
   /** Validates the API groups of the data sources only if {@code checksGroups} is set. */
-  public static void spec(FieldValue spec, boolean checksGroups) {
-    if (spec.at("accessModes").blank()) {
-      spec.at("accessModes").required("at least 1 access mode is required");
+  public static void spec(PersistentVolumeClaimSpecField spec, boolean checksGroups) {
+    if (spec.accessModes().blank()) {
+      spec.accessModes().required("at least 1 access mode is required");
     }
-    LabelSelectors.check(spec.at("selector"));
-    modes(spec.at("accessModes"));
-    var requests = spec.at("resources", "requests").shownAs(spec.at("resources"));
+    LabelSelectors.check(spec.selector());
+    modes(spec.accessModes());
+    var requests = spec.resources().requests().shownAs(spec.resources());
     if (requests.key("storage").present()) {
       Amounts.positive(requests.key("storage"));
     } else {
       requests.key("storage").required("");
     }
-    className(spec.at("storageClassName"));
-    Values.supportedIfPresent(spec.at("volumeMode"), VOLUME_MODES);
+    className(spec.storageClassName());
+    Values.supportedIfPresent(spec.volumeMode(), VOLUME_MODES);
     source(spec, checksGroups);
-    className(spec.at("volumeAttributesClassName"));
+    className(spec.volumeAttributesClassName());
   }
 
   private static void className(FieldValue name) {
@@ -47,8 +51,8 @@ public final class VolumeClaims {
     }
   }
 
-  public static void modes(FieldValue modes) {
-    modes.items().forEach(mode -> {
+  public static void modes(ListField<FieldValue> modes) {
+    modes.forEach(mode -> {
       if (!MODES.contains(mode.text())) {
         modes.with(mode.node()).unsupported(MODES);
       }
@@ -59,29 +63,27 @@ public final class VolumeClaims {
     }
   }
 
-  private static void source(FieldValue spec, boolean checksGroups) {
-    for (var field : List.of("dataSource", "dataSourceRef")) {
-      var source = spec.at(field);
+  private static void source(PersistentVolumeClaimSpecField spec, boolean checksGroups) {
+    for (var source : List.of(spec.dataSource(), TypedLocalObjectReferenceField.of(spec.dataSourceRef()))) {
       if (source.present()) {
-        Values.requiredText(source.at("name"));
-        Values.requiredText(source.at("kind"));
-        if (source.at("apiGroup").blank() && !source.at("kind").is("PersistentVolumeClaim")) {
-          source.invalid(source.at("kind").text(),
-              "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
-        } else if (checksGroups && !source.at("apiGroup").blank()) {
-          Values.subdomain(source.at("apiGroup"));
+        Values.requiredText(source.name());
+        Values.requiredText(source.kind());
+        if (source.apiGroup().blank() && !source.kind().is("PersistentVolumeClaim")) {
+          source.invalid(source.kind().text(), "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
+        } else if (checksGroups && !source.apiGroup().blank()) {
+          Values.subdomain(source.apiGroup());
         }
       }
     }
-    var source = spec.at("dataSource");
-    var reference = spec.at("dataSourceRef");
-    if (spec.exact() && source.present() && reference.present() && reference.at("namespace").blank()
-        && !Stream.of("apiGroup", "kind", "name").allMatch(field -> source.at(field).is(reference.at(field).text())
-            && source.at(field).present() == reference.at(field).present())) {
+    var source = spec.dataSource();
+    var reference = spec.dataSourceRef();
+    if (spec.exact() && source.present() && reference.present() && reference.namespace().blank()
+        && !Stream.of(source.apiGroup(), source.kind(), source.name()).allMatch(field ->
+            field.is(field.in(reference).text()) && field.present() == field.in(reference).present())) {
       spec.invalid(JsonNodeFactory.instance.objectNode(), "must match dataSourceRef");
     }
-    if (spec.exact() && !reference.at("namespace").blank()) {
-      Values.label(reference.at("namespace"));
+    if (spec.exact() && !reference.namespace().blank()) {
+      Values.label(reference.namespace());
       if (source.present()) {
         spec.invalid(JsonNodeFactory.instance.objectNode(),
             "may not be specified when dataSourceRef.namespace is specified");

@@ -2,11 +2,17 @@ package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.ContainerField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeDeviceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeMountField;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Validates volume mounts and devices of containers. */
 final class VolumeMounts {
@@ -15,22 +21,22 @@ final class VolumeMounts {
 
   private VolumeMounts() {}
 
-  static void check(FieldValue container, VolumeNames volumes) {
+  static void check(ContainerField container, VolumeNames volumes) {
     mounts(container, volumes);
     devices(container, volumes);
   }
 
-  private static void mounts(FieldValue container, VolumeNames volumes) {
-    var devices = pathsByVolume(container.at("volumeDevices"), "devicePath");
+  private static void mounts(ContainerField container, VolumeNames volumes) {
+    var devices = pathsByVolume(container.volumeDevices(), VolumeDeviceField::name, VolumeDeviceField::devicePath);
     var devicePaths = Set.copyOf(devices.values());
     var paths = new HashSet<String>();
-    for (var mount : container.at("volumeMounts").items()) {
-      var name = mount.at("name");
+    for (var mount : container.volumeMounts()) {
+      var name = mount.name();
       Values.requiredText(name);
       if (!volumes.names().contains(name.text())) {
         name.notFound();
       }
-      var path = mount.at("mountPath");
+      var path = mount.mountPath();
       Values.requiredText(path);
       if (!paths.add(path.text())) {
         path.invalid("must be unique");
@@ -41,25 +47,25 @@ final class VolumeMounts {
       if (devicePaths.contains(path.text())) {
         path.invalid("must not already exist as a path in volumeDevices");
       }
-      var unindexed = mount.shownAs(container.at("volumeMounts"));
+      var unindexed = mount.shownAs(container.volumeMounts());
       subPaths(unindexed, volumes.images().contains(name.text()));
-      if (!mount.at("subPath").blank() && !mount.at("subPathExpr").blank()) {
-        mount.at("subPathExpr").invalid("subPathExpr and subPath are mutually exclusive");
+      if (!mount.subPath().blank() && !mount.subPathExpr().blank()) {
+        mount.subPathExpr().invalid("subPathExpr and subPath are mutually exclusive");
       }
       propagation(unindexed, container);
     }
   }
 
   /** As in Kubernetes, the last path of a volume counts. A conflict with another is reported from the other side. */
-  private static Map<String, String> pathsByVolume(FieldValue items, String field) {
+  private static <F extends FieldValue> Map<String, String> pathsByVolume(
+      ListField<F> items, Function<F, FieldValue> name, Function<F, FieldValue> path) {
     var paths = new HashMap<String, String>();
-    items.items().forEach(item -> paths.put(item.at("name").text(), item.at(field).text()));
+    items.forEach(item -> paths.put(name.apply(item).text(), path.apply(item).text()));
     return paths;
   }
 
-  private static void subPaths(FieldValue mount, boolean ofImage) {
-    for (var field : new String[] {"subPath", "subPathExpr"}) {
-      var path = mount.at(field);
+  private static void subPaths(VolumeMountField mount, boolean ofImage) {
+    for (var path : List.of(mount.subPath(), mount.subPathExpr())) {
       if (!path.blank() && ofImage && !mount.release().atLeast(Release.V1_33)) {
         path.invalid("not allowed in image volume sources");
       } else if (!path.blank()) {
@@ -68,15 +74,15 @@ final class VolumeMounts {
     }
   }
 
-  private static void propagation(FieldValue mount, FieldValue container) {
-    var propagation = mount.at("mountPropagation");
+  private static void propagation(VolumeMountField mount, ContainerField container) {
+    var propagation = mount.mountPropagation();
     Values.supportedIfPresent(propagation, PROPAGATIONS);
-    if (propagation.is("Bidirectional") && !container.at("securityContext", "privileged").flag()) {
+    if (propagation.is("Bidirectional") && !container.securityContext().privileged().flag()) {
       propagation.forbidden("Bidirectional mount propagation is available only to privileged containers");
     }
-    var recursive = mount.at("recursiveReadOnly");
+    var recursive = mount.recursiveReadOnly();
     Values.supportedIfPresent(recursive, RECURSIVE_READ_ONLY);
-    if ((recursive.is("Enabled") || recursive.is("IfPossible")) && !mount.at("readOnly").flag()) {
+    if ((recursive.is("Enabled") || recursive.is("IfPossible")) && !mount.readOnly().flag()) {
       recursive.forbidden("may only be specified when readOnly is true");
     }
     if (mount.exact() && (recursive.is("Enabled") || recursive.is("IfPossible")) && propagation.present()
@@ -85,17 +91,17 @@ final class VolumeMounts {
     }
   }
 
-  private static void devices(FieldValue container, VolumeNames volumes) {
-    var mounts = pathsByVolume(container.at("volumeMounts"), "mountPath");
+  private static void devices(ContainerField container, VolumeNames volumes) {
+    var mounts = pathsByVolume(container.volumeMounts(), VolumeMountField::name, VolumeMountField::mountPath);
     var mountPaths = Set.copyOf(mounts.values());
     var names = new HashSet<String>();
     var paths = new HashSet<String>();
-    for (var device : container.at("volumeDevices").items()) {
-      deviceName(device.at("name"), volumes);
-      if (!names.add(device.at("name").text())) {
-        device.at("name").invalid("must be unique");
+    for (var device : container.volumeDevices()) {
+      deviceName(device.name(), volumes);
+      if (!names.add(device.name().text())) {
+        device.name().invalid("must be unique");
       }
-      var path = device.at("devicePath");
+      var path = device.devicePath();
       Values.requiredText(path);
       if (!paths.add(path.text())) {
         path.invalid("must be unique");
@@ -103,8 +109,8 @@ final class VolumeMounts {
       if (Paths.hasBackSteps(path.text())) {
         path.invalid("can not contain backsteps ('..')");
       }
-      if (mounts.containsKey(device.at("name").text())) {
-        device.at("name").invalid("must not already exist in volumeMounts");
+      if (mounts.containsKey(device.name().text())) {
+        device.name().invalid("must not already exist in volumeMounts");
       }
       if (mountPaths.contains(path.text())) {
         path.invalid("must not already exist as a path in volumeMounts");

@@ -1,10 +1,18 @@
 package dev.keelson.orchestrator.rules.pod;
 
 import dev.keelson.orchestrator.rules.check.Amounts;
-import dev.keelson.orchestrator.rules.check.ClaimTemplates;
 import dev.keelson.orchestrator.rules.check.DriverNames;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.CSIVolumeSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.DownwardAPIVolumeSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.EphemeralVolumeSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.HostPathVolumeSourceField;
+import dev.keelson.orchestrator.rules.fields.core.v1.KeyToPathField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeField;
+import dev.keelson.orchestrator.rules.meta.ClaimTemplates;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.value.Names;
 import java.util.HashSet;
 import java.util.List;
@@ -13,54 +21,35 @@ import java.util.Set;
 
 /** Validates the volumes of a pod: each needs a name and exactly one source. */
 final class Volumes {
-  private static final String NAME = "name";
-
   /** In Kubernetes' order: of several sources, the first counts and the others are errors. */
-  private static final List<String> TYPES = List.of("emptyDir", "hostPath", "gitRepo", "gcePersistentDisk",
-      "awsElasticBlockStore", "secret", "nfs", "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd",
-      "cinder", "cephfs", "quobyte", "downwardAPI", "fc", "flexVolume", "configMap", "azureFile", "vsphereVolume",
-      "photonPersistentDisk", "portworxVolume", "azureDisk", "storageos", "projected", "scaleIO", "csi", "ephemeral",
-      "image");
-  private static final Map<String, String> MISSPELLED = Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
+  private static final List<String> TYPES = List.of(Volume.EMPTY_DIR_FIELD, Volume.HOST_PATH_FIELD,
+      Volume.GIT_REPO_FIELD, Volume.GCE_PERSISTENT_DISK_FIELD, Volume.AWS_ELASTIC_BLOCK_STORE_FIELD,
+      Volume.SECRET_FIELD, Volume.NFS_FIELD, Volume.ISCSI_FIELD, Volume.GLUSTERFS_FIELD, Volume.FLOCKER_FIELD,
+      Volume.PERSISTENT_VOLUME_CLAIM_FIELD, Volume.RBD_FIELD, Volume.CINDER_FIELD, Volume.CEPHFS_FIELD,
+      Volume.QUOBYTE_FIELD, Volume.DOWNWARD_API_FIELD, Volume.FC_FIELD, Volume.FLEX_VOLUME_FIELD,
+      Volume.CONFIG_MAP_FIELD, Volume.AZURE_FILE_FIELD, Volume.VSPHERE_VOLUME_FIELD,
+      Volume.PHOTON_PERSISTENT_DISK_FIELD, Volume.PORTWORX_VOLUME_FIELD, Volume.AZURE_DISK_FIELD,
+      Volume.STORAGEOS_FIELD, Volume.PROJECTED_FIELD, Volume.SCALE_IO_FIELD, Volume.CSI_FIELD, Volume.EPHEMERAL_FIELD,
+      Volume.IMAGE_FIELD);
+  private static final Map<String, String> MISSPELLED =
+      Map.of(Volume.CEPHFS_FIELD, "cephFS", Volume.DOWNWARD_API_FIELD, "downwarAPI");
 
   private static final Set<String> HOST_PATH_TYPES = Set.of("", "DirectoryOrCreate", "Directory", "FileOrCreate",
       "File", "Socket", "CharDevice", "BlockDevice");
 
-  /** What a source cannot do without. */
-  private static final Map<String, List<String>> REQUIRED = Map.ofEntries(
-      Map.entry("gcePersistentDisk", List.of("pdName")),
-      Map.entry("awsElasticBlockStore", List.of("volumeID")),
-      Map.entry("nfs", List.of("server", "path")),
-      Map.entry("iscsi", List.of("targetPortal", "iqn")),
-      Map.entry("glusterfs", List.of("endpoints", "path")),
-      Map.entry("rbd", List.of("monitors", "image")),
-      Map.entry("quobyte", List.of("registry", "volume")),
-      Map.entry("flexVolume", List.of("driver")),
-      Map.entry("cephfs", List.of("monitors")),
-      Map.entry("azureFile", List.of("secretName", "shareName")),
-      Map.entry("vsphereVolume", List.of("volumePath")),
-      Map.entry("azureDisk", List.of("diskName", "diskURI")),
-      Map.entry("portworxVolume", List.of("volumeID")),
-      Map.entry("scaleIO", List.of("gateway", "system", "volumeName")),
-      Map.entry("cinder", List.of("volumeID")),
-      Map.entry("persistentVolumeClaim", List.of("claimName")),
-      Map.entry("hostPath", List.of("path")),
-      Map.entry("secret", List.of("secretName")),
-      Map.entry("configMap", List.of(NAME)));
-
   private Volumes() {}
 
   /** Answers what containers may mount. */
-  static VolumeNames check(FieldValue volumes, boolean ofPod) {
+  static VolumeNames check(ListField<VolumeField> volumes, boolean ofPod) {
     var names = new HashSet<String>();
     var blocks = new HashSet<String>();
     var images = new HashSet<String>();
     var emptyDirs = new HashSet<String>();
-    for (var volume : volumes.items()) {
+    for (var volume : volumes) {
       int errors = volume.errorCount();
       source(volume);
-      var name = volume.at(NAME);
-      InTreeVolumes.iscsiInterface(volume.at("iscsi"), name.text(), name);
+      var name = volume.name();
+      InTreeVolumes.iscsiInterface(volume.iscsi(), name.text(), name);
       if (name.blank()) {
         name.required("");
       } else {
@@ -73,16 +62,16 @@ final class Volumes {
         continue; // mounts of an invalid volume are errors too
       }
       names.add(name.text());
-      if (volume.at("persistentVolumeClaim").present() || volume.at("ephemeral").present()) {
+      if (volume.persistentVolumeClaim().present() || volume.ephemeral().present()) {
         blocks.add(name.text());
       }
-      if (volume.at("image").present()) {
+      if (volume.image().present()) {
         images.add(name.text());
         if (ofPod) {
-          Values.requiredText(volume.at("image", "reference")); // a webhook may add it to a template's pods
+          Values.requiredText(volume.image().reference()); // a webhook may add it to a template's pods
         }
       }
-      if (volume.at("emptyDir").present()) {
+      if (volume.emptyDir().present()) {
         emptyDirs.add(name.text());
       }
     }
@@ -90,95 +79,126 @@ final class Volumes {
   }
 
   /** The claim of an ephemeral volume is named after the pod and the volume. */
-  static void claimNames(FieldValue volumes, String pod) {
+  static void claimNames(ListField<VolumeField> volumes, String pod) {
     if (!volumes.exact() || pod.isEmpty()) {
       return;
     }
-    for (var volume : volumes.items()) {
-      var name = volume.at(NAME);
-      if (volume.at("ephemeral").present() && !name.blank() && types(volume).getFirst().equals("ephemeral")) {
+    for (var volume : volumes) {
+      var name = volume.name();
+      if (volume.ephemeral().present() && !name.blank() && types(volume).getFirst().equals(Volume.EPHEMERAL_FIELD)) {
         var claim = pod + "-" + name.text();
         Names.subdomain(claim).forEach(problem -> name.invalid("PVC name \"" + claim + "\": " + problem));
       }
     }
   }
 
-  private static List<String> types(FieldValue volume) {
+  private static List<String> types(VolumeField volume) {
     return (volume.exact() ? TYPES : volume.keys()).stream()
-        .filter(type -> !type.equals(NAME) && volume.node().hasNonNull(type)).toList();
+        .filter(type -> !type.equals(Volume.NAME_FIELD) && volume.node().hasNonNull(type)).toList();
   }
 
-  private static void source(FieldValue volume) {
+  private static void source(VolumeField volume) {
     var sources = types(volume);
     if (sources.isEmpty()) {
       volume.required("must specify a volume type");
       return;
     }
     sources.stream().skip(1)
-        .map(other -> volume.at(other).shownAs(volume.at(MISSPELLED.getOrDefault(other, other))))
+        .map(other -> volume.at(other).shownAs(volume.misspelled(MISSPELLED.getOrDefault(other, other))))
         .forEach(other -> other.forbidden("may not specify more than 1 volume type"));
     source(volume, sources.getFirst());
   }
 
-  static void source(FieldValue volume, String type) {
-    var source = volume.at(type).shownAs(volume.at(type.equals("gcePersistentDisk") ? "persistentDisk" : type));
-    REQUIRED.getOrDefault(type, List.of()).stream().filter(field -> !(source.exact() && field.equals("registry")))
-        .forEach(field -> Values.requiredText(source.at(field)));
+  static void source(VolumeField volume, String type) {
+    requiredFields(volume, type).forEach(Values::requiredText);
     switch (type) {
-      case "emptyDir" -> Amounts.of(source.at("sizeLimit")).filter(size -> source.exact() && size.amount().signum() < 0)
-          .ifPresent(_ -> source.at("sizeLimit").forbidden("SizeLimit field must be a valid resource quantity"));
-      case "hostPath" -> hostPath(source);
-      case "secret", "configMap" -> files(source, source.at("items"));
-      case "downwardAPI" -> downward(source);
-      case "projected" -> Projections.check(source);
-      case "csi" -> csi(source);
-      case "ephemeral" -> ephemeral(source);
-      case "image" -> Values.supported(source.at("pullPolicy"), Set.of("Always", "IfNotPresent", "Never"));
-      default -> InTreeVolumes.check(type, source);
+      case Volume.EMPTY_DIR_FIELD -> sizeLimit(volume.emptyDir().sizeLimit());
+      case Volume.HOST_PATH_FIELD -> hostPath(volume.hostPath());
+      case Volume.SECRET_FIELD -> files(volume.secret().defaultMode(), volume.secret().itemsField());
+      case Volume.CONFIG_MAP_FIELD -> files(volume.configMap().defaultMode(), volume.configMap().itemsField());
+      case Volume.DOWNWARD_API_FIELD -> downward(volume.downwardAPI());
+      case Volume.PROJECTED_FIELD -> Projections.check(volume.projected());
+      case Volume.CSI_FIELD -> csi(volume.csi());
+      case Volume.EPHEMERAL_FIELD -> ephemeral(volume.ephemeral());
+      case Volume.IMAGE_FIELD ->
+          Values.supported(volume.image().pullPolicy(), Set.of("Always", "IfNotPresent", "Never"));
+      default -> InTreeVolumes.check(type, volume);
     }
   }
 
-  private static void hostPath(FieldValue source) {
-    if (source.exact() && source.at("path").blank()) {
+  private static List<FieldValue> requiredFields(VolumeField volume, String type) {
+    return switch (type) {
+      case Volume.GCE_PERSISTENT_DISK_FIELD -> List.of(InTreeVolumes.gceDisk(volume).pdName());
+      case Volume.AWS_ELASTIC_BLOCK_STORE_FIELD -> List.of(volume.awsElasticBlockStore().volumeID());
+      case Volume.NFS_FIELD -> List.of(volume.nfs().server(), volume.nfs().pathField());
+      case Volume.ISCSI_FIELD -> List.of(volume.iscsi().targetPortal(), volume.iscsi().iqn());
+      case Volume.GLUSTERFS_FIELD -> List.of(volume.glusterfs().endpoints(), volume.glusterfs().pathField());
+      case Volume.RBD_FIELD -> List.of(volume.rbd().monitors(), volume.rbd().image());
+      case Volume.QUOBYTE_FIELD -> volume.exact()
+          ? List.of(volume.quobyte().volume()) : List.of(volume.quobyte().registry(), volume.quobyte().volume());
+      case Volume.FLEX_VOLUME_FIELD -> List.of(volume.flexVolume().driver());
+      case Volume.CEPHFS_FIELD -> List.of(volume.cephfs().monitors());
+      case Volume.AZURE_FILE_FIELD -> List.of(volume.azureFile().secretName(), volume.azureFile().shareName());
+      case Volume.VSPHERE_VOLUME_FIELD -> List.of(volume.vsphereVolume().volumePath());
+      case Volume.AZURE_DISK_FIELD -> List.of(volume.azureDisk().diskName(), volume.azureDisk().diskURI());
+      case Volume.PORTWORX_VOLUME_FIELD -> List.of(volume.portworxVolume().volumeID());
+      case Volume.SCALE_IO_FIELD ->
+          List.of(volume.scaleIO().gateway(), volume.scaleIO().system(), volume.scaleIO().volumeName());
+      case Volume.CINDER_FIELD -> List.of(volume.cinder().volumeID());
+      case Volume.PERSISTENT_VOLUME_CLAIM_FIELD -> List.of(volume.persistentVolumeClaim().claimName());
+      case Volume.HOST_PATH_FIELD -> List.of(volume.hostPath().pathField());
+      case Volume.SECRET_FIELD -> List.of(volume.secret().secretName());
+      case Volume.CONFIG_MAP_FIELD -> List.of(volume.configMap().name());
+      default -> List.of();
+    };
+  }
+
+  private static void sizeLimit(FieldValue limit) {
+    Amounts.of(limit).filter(size -> limit.exact() && size.amount().signum() < 0)
+        .ifPresent(_ -> limit.forbidden("SizeLimit field must be a valid resource quantity"));
+  }
+
+  private static void hostPath(HostPathVolumeSourceField source) {
+    if (source.exact() && source.pathField().blank()) {
       return;
     }
-    Paths.noBackSteps(source.at("path"));
-    Values.supported(source.at("type"), HOST_PATH_TYPES);
+    Paths.noBackSteps(source.pathField());
+    Values.supported(source.type(), HOST_PATH_TYPES);
   }
 
-  private static void files(FieldValue source, FieldValue items) {
-    Projections.mode(source.at("defaultMode"));
-    items.items().forEach(Projections::keyToPath);
+  private static void files(FieldValue defaultMode, ListField<KeyToPathField> items) {
+    Projections.mode(defaultMode);
+    items.forEach(Projections::keyToPath);
   }
 
-  private static void downward(FieldValue source) {
-    Projections.mode(source.at("defaultMode"));
-    Projections.downwardFiles(source);
+  private static void downward(DownwardAPIVolumeSourceField source) {
+    Projections.mode(source.defaultMode());
+    Projections.downwardFiles(source, source.itemsField());
   }
 
-  private static void csi(FieldValue source) {
+  private static void csi(CSIVolumeSourceField source) {
     if (!source.exact()) {
-      Values.requiredText(source.at("driver"));
+      Values.requiredText(source.driver());
       return;
     }
-    DriverNames.check(source.at("driver"));
-    var secret = source.at("nodePublishSecretRef");
-    if (!secret.at(NAME).blank()) {
-      Values.subdomain(secret.at(NAME).shownAs(source.at(NAME)));
+    DriverNames.check(source.driver());
+    var secret = source.nodePublishSecretRef();
+    if (!secret.name().blank()) {
+      Values.subdomain(secret.name().shownAs(source.misspelled("name")));
     } else if (secret.present()) {
-      secret.at(NAME).required("");
+      secret.name().required("");
     }
   }
 
-  private static void ephemeral(FieldValue source) {
-    var template = source.at("volumeClaimTemplate");
+  private static void ephemeral(EphemeralVolumeSourceField source) {
+    var template = source.volumeClaimTemplate();
     if (!template.present()) {
       template.required("");
     } else if (template.exact()) {
       ClaimTemplates.metadata(template);
-      VolumeClaims.check(template);
-    } else if (template.at("spec", "accessModes").blank()) {
-      template.at("spec", "accessModes").required("at least 1 access mode is required");
+      VolumeClaims.spec(template.spec(), true);
+    } else if (template.spec().accessModes().blank()) {
+      template.spec().accessModes().required("at least 1 access mode is required");
     }
   }
 }

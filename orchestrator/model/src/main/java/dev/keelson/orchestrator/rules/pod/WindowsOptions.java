@@ -3,28 +3,30 @@ package dev.keelson.orchestrator.rules.pod;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.WindowsSecurityContextOptionsField;
 import java.util.List;
 
 /** Validates the {@code windowsOptions} of a pod and of its containers. */
 final class WindowsOptions {
-  private static final String HOST_PROCESS = "hostProcess";
   private static final int USER_CHARACTERS_MAX = 104;
   private static final String NOT_IN_USERS = "\"/\\:;|=,+*?<>@[]";
 
   private WindowsOptions() {}
 
-  static void check(FieldValue spec) {
+  static void check(PodSpecField spec) {
     if (!spec.exact()) {
       return;
     }
-    var ofPod = of(spec);
+    var ofPod = spec.securityContext().windowsOptions();
     credentials(ofPod);
     var containers = Containers.all(spec);
     int hostProcesses = 0;
     for (var container : containers) {
-      credentials(of(container));
-      var own = of(container).at(HOST_PROCESS);
-      var inherited = ofPod.at(HOST_PROCESS);
+      var options = container.securityContext().windowsOptions();
+      credentials(options);
+      var own = options.hostProcess();
+      var inherited = ofPod.hostProcess();
       if (own.present() && inherited.present() && own.flag() != inherited.flag()) {
         own.invalid("pod hostProcess value must be identical if both are specified, was " + inherited.flag());
       }
@@ -35,29 +37,25 @@ final class WindowsOptions {
     if (hostProcesses > 0 && hostProcesses < containers.size()) {
       spec.invalid("", "If pod contains any hostProcess containers then all containers must be HostProcess containers");
     }
-    if (hostProcesses > 0 && !spec.at("hostNetwork").flag()) {
-      spec.at("hostNetwork")
+    if (hostProcesses > 0 && !spec.hostNetwork().flag()) {
+      spec.hostNetwork()
           .invalid(BooleanNode.FALSE, "hostNetwork must be true if pod contains any hostProcess containers");
     }
   }
 
-  private static FieldValue of(FieldValue owner) {
-    return owner.at("securityContext", "windowsOptions");
-  }
-
-  private static void credentials(FieldValue options) {
+  private static void credentials(WindowsSecurityContextOptionsField options) {
     if (!options.present()) {
       return;
     }
-    if (options.at("gmsaCredentialSpecName").present()) {
-      Values.subdomain(options.at("gmsaCredentialSpecName"));
+    if (options.gmsaCredentialSpecName().present()) {
+      Values.subdomain(options.gmsaCredentialSpecName());
     }
-    for (var field : List.of("gmsaCredentialSpec", "runAsUserName")) {
-      if (options.at(field).present() && options.at(field).blank()) {
-        options.at(field).invalid(field + " cannot be an empty string");
+    for (var field : List.of(options.gmsaCredentialSpec(), options.runAsUserName())) {
+      if (field.present() && field.blank()) {
+        field.invalid(field.fieldName() + " cannot be an empty string");
       }
     }
-    user(options.at("runAsUserName"));
+    user(options.runAsUserName());
   }
 
   /** Checks the user in {@code [DOMAIN\]USER}. */

@@ -1,10 +1,14 @@
 package dev.keelson.orchestrator.rules.policy;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
-import dev.keelson.orchestrator.rules.check.StatusConditions;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.coordination.v1.LeaseField;
+import dev.keelson.orchestrator.rules.fields.node.v1.RuntimeClassField;
+import dev.keelson.orchestrator.rules.fields.policy.v1.PodDisruptionBudgetField;
+import dev.keelson.orchestrator.rules.fields.scheduling.v1.PriorityClassField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
+import dev.keelson.orchestrator.rules.meta.StatusConditions;
 import dev.keelson.orchestrator.rules.pod.PodRules;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
 import java.util.HashSet;
@@ -23,32 +27,33 @@ final class Budgets {
 
   private Budgets() {}
 
-  static void budget(FieldValue budget) {
-    var spec = budget.at("spec");
-    if (spec.at("minAvailable").present() && spec.at("maxUnavailable").present()) {
+  static void budget(PodDisruptionBudgetField budget) {
+    var spec = budget.spec();
+    if (spec.minAvailable().present() && spec.maxUnavailable().present()) {
       spec.invalid("minAvailable and maxUnavailable cannot be both set");
     }
-    for (var field : new String[] {"minAvailable", "maxUnavailable"}) {
-      if (spec.at(field).present()) {
-        PercentOrCount.check(spec.at(field));
-        PercentOrCount.notOverAll(spec.at(field));
+    for (var field : List.of(spec.minAvailable(), spec.maxUnavailable())) {
+      if (field.present()) {
+        PercentOrCount.check(field);
+        PercentOrCount.notOverAll(field);
       }
     }
-    LabelSelectors.check(spec.at("selector"));
-    Values.supportedIfPresent(spec.at("unhealthyPodEvictionPolicy"), Set.of("AlwaysAllow", "IfHealthyBudget"));
+    LabelSelectors.check(spec.selector());
+    Values.supportedIfPresent(spec.unhealthyPodEvictionPolicy(), Set.of("AlwaysAllow", "IfHealthyBudget"));
   }
 
-  static void budgetStatus(FieldValue budget, FieldValue old) {
+  static void budgetStatus(PodDisruptionBudgetField budget, PodDisruptionBudgetField old) {
     if (budget.exact()) {
-      StatusConditions.check(budget.at("status", "conditions"));
-      Stream.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")
-          .forEach(field -> Values.notNegative(budget.at("status", field)));
+      var status = budget.status();
+      StatusConditions.check(status.conditions());
+      Stream.of(status.disruptionsAllowed(), status.currentHealthy(), status.desiredHealthy(), status.expectedPods())
+          .forEach(Values::notNegative);
     }
   }
 
-  static void priority(FieldValue priority) {
-    var name = priority.at("metadata", "name");
-    var value = priority.at("value");
+  static void priority(PriorityClassField priority) {
+    var name = priority.metadata().name();
+    var value = priority.value();
     if (name.text().startsWith("system-")) {
       if (!OWN_PRIORITIES.contains(name.text() + " " + value.number())) {
         name.forbidden("priority class names with 'system-' prefix are reserved for system use only. error: "
@@ -57,38 +62,40 @@ final class Budgets {
     } else if (value.number() > PRIORITY_MAX) {
       value.forbidden("maximum allowed value of a user defined priority is " + PRIORITY_MAX);
     }
-    Values.supportedIfPresent(priority.at("preemptionPolicy"), List.of("PreemptLowerPriority", "Never"));
+    Values.supportedIfPresent(priority.preemptionPolicy(), List.of("PreemptLowerPriority", "Never"));
   }
 
-  static void priorityChanged(FieldValue priority, FieldValue old) {
-    if (priority.at("value").number() != old.at("value").number()) {
-      priority.at(priority.exact() ? "value" : "Value").forbidden("may not be changed in an update.");
+  static void priorityChanged(PriorityClassField priority, PriorityClassField old) {
+    if (priority.value().number() != old.value().number()) {
+      (priority.exact() ? priority.value() : priority.misspelled("Value"))
+          .forbidden("may not be changed in an update.");
     }
-    Values.unchanged(priority.at("preemptionPolicy"), old.at("preemptionPolicy"));
+    Values.unchanged(priority.preemptionPolicy(), old.preemptionPolicy());
   }
 
-  static void runtime(FieldValue runtime) {
-    Values.label(runtime.at("handler"));
-    Values.labels(runtime.at("scheduling", "nodeSelector"));
-    var tolerations = runtime.at("scheduling", "tolerations");
-    Scheduling.tolerations(tolerations.shownAs(tolerations.at("tolerations")));
+  static void runtime(RuntimeClassField runtime) {
+    Values.label(runtime.handler());
+    Values.labels(runtime.scheduling().nodeSelector());
+    var tolerations = runtime.scheduling().tolerations();
+    Scheduling.tolerations(tolerations.shownAs(tolerations.misspelled("tolerations")));
     if (!runtime.exact()) {
       return;
     }
     var seen = new HashSet<List<String>>();
-    for (var toleration : tolerations.items()) {
-      if (!seen.add(Stream.of("key", "operator", "value", "effect").map(name -> toleration.at(name).text()).toList())) {
+    for (var toleration : tolerations) {
+      var identity = Stream.of(toleration.key(), toleration.operator(), toleration.value(), toleration.effect());
+      if (!seen.add(identity.map(FieldValue::text).toList())) {
         toleration.duplicate();
       }
     }
-    PodRules.overhead(runtime.at("overhead", "podFixed").shownAs(runtime.at("overhead")));
+    PodRules.overhead(runtime.overhead().podFixed().shownAs(runtime.overhead()));
   }
 
-  static void lease(FieldValue lease) {
-    var seconds = lease.at("spec", "leaseDurationSeconds");
+  static void lease(LeaseField lease) {
+    var seconds = lease.spec().leaseDurationSeconds();
     if (seconds.present() && seconds.number() <= 0) {
       seconds.invalid("must be greater than 0");
     }
-    Values.notNegative(lease.at("spec", "leaseTransitions"));
+    Values.notNegative(lease.spec().leaseTransitions());
   }
 }

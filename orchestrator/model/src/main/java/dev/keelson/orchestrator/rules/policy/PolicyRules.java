@@ -4,17 +4,23 @@ import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED
 
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.autoscaling.v2.HorizontalPodAutoscalerField;
+import dev.keelson.orchestrator.rules.fields.coordination.v1.LeaseField;
+import dev.keelson.orchestrator.rules.fields.node.v1.RuntimeClassField;
+import dev.keelson.orchestrator.rules.fields.policy.v1.PodDisruptionBudgetField;
+import dev.keelson.orchestrator.rules.fields.scheduling.v1.PriorityClassField;
 
 /** The rules of autoscalers, disruption budgets, priority classes, runtime classes and leases. */
 public final class PolicyRules {
-  public static final KindRules HORIZONTAL_POD_AUTOSCALER =
-      KindRules.of(Autoscalers::check).status(Autoscalers::statusChanged);
-  public static final KindRules POD_DISRUPTION_BUDGET =
-      KindRules.of(Budgets::budget).status(Budgets::budgetStatus).withGenericMetadata();
-  public static final KindRules PRIORITY_CLASS = KindRules.of(Budgets::priority).changing(Budgets::priorityChanged);
-  public static final KindRules RUNTIME_CLASS = KindRules.of(Budgets::runtime, Values.unchanging("handler"))
-      .with(PREFIX_RECHECKED);
-  public static final KindRules LEASE = KindRules.of(Budgets::lease);
+  public static final KindRules<?> HORIZONTAL_POD_AUTOSCALER =
+      KindRules.of(HorizontalPodAutoscalerField::of, Autoscalers::check).status(Autoscalers::statusChanged);
+  public static final KindRules<?> POD_DISRUPTION_BUDGET = KindRules.of(PodDisruptionBudgetField::of, Budgets::budget)
+      .status(Budgets::budgetStatus).withGenericMetadata();
+  public static final KindRules<?> PRIORITY_CLASS = KindRules.of(PriorityClassField::of, Budgets::priority)
+      .changing(Budgets::priorityChanged);
+  public static final KindRules<?> RUNTIME_CLASS = KindRules.of(RuntimeClassField::of, Budgets::runtime,
+      (runtime, old) -> Values.unchanged(runtime.handler(), old.handler())).with(PREFIX_RECHECKED);
+  public static final KindRules<?> LEASE = KindRules.of(LeaseField::of, Budgets::lease);
 
   private PolicyRules() {}
 }

@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.rules.storage;
 import dev.keelson.orchestrator.rules.check.DriverNames;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.VolumeAttachmentField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.VolumeAttachmentSpecField;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 import java.util.stream.Stream;
 
@@ -13,36 +16,36 @@ final class Attachments {
 
   private Attachments() {}
 
-  static void created(FieldValue attachment) {
-    var spec = attachment.at("spec");
-    DriverNames.check(spec.at("attacher"));
-    var volume = spec.at("source", "persistentVolumeName");
+  static void created(VolumeAttachmentField attachment) {
+    var spec = attachment.spec();
+    DriverNames.check(spec.attacher());
+    var volume = spec.source().persistentVolumeName();
     if (spec.exact() && volume.present()) {
       Values.subdomain(volume);
     }
     check(spec);
   }
 
-  static void changed(FieldValue attachment, FieldValue old) {
-    var spec = attachment.at("spec");
+  static void changed(VolumeAttachmentField attachment, VolumeAttachmentField old) {
+    var spec = attachment.spec();
     if (spec.exact()) {
-      Values.requiredText(spec.at("attacher"));
+      Values.requiredText(spec.attacher());
     } else {
-      DriverNames.check(spec.at("attacher"));
+      DriverNames.check(spec.attacher());
     }
     check(spec);
-    Values.unchanged(spec, old.at("spec"));
+    Values.unchanged(spec, old.spec());
   }
 
-  private static void check(FieldValue spec) {
+  private static void check(VolumeAttachmentSpecField spec) {
     if (spec.exact()) {
-      Values.subdomain(spec.at("nodeName"));
+      Values.subdomain(spec.nodeName());
     } else {
-      Values.requiredText(spec.at("nodeName"));
+      Values.requiredText(spec.nodeName());
     }
-    var source = spec.at("source");
-    var inline = source.at("inlineVolumeSpec");
-    boolean named = source.at("persistentVolumeName").present();
+    var source = spec.source();
+    var inline = source.inlineVolumeSpec();
+    boolean named = source.persistentVolumeName().present();
     if (!named && !inline.present()) {
       source.required(ONE_SOURCE);
     } else if (named && inline.present()) {
@@ -50,26 +53,26 @@ final class Attachments {
     } else if (!named && spec.exact()) {
       inline(inline);
     } else if (spec.exact()) {
-      Values.requiredText(source.at("persistentVolumeName"));
+      Values.requiredText(source.persistentVolumeName());
     }
   }
 
-  private static void inline(FieldValue spec) {
-    Stream.of(spec.at("claimRef"), spec.at("nodeAffinity")).filter(FieldValue::present)
+  private static void inline(PersistentVolumeSpecField spec) {
+    Stream.of(spec.claimRef(), spec.nodeAffinity()).filter(FieldValue::present)
         .forEach(field -> field.forbidden("may not be specified" + INLINE));
-    Stream.of(spec.at("capacity"), spec.at("storageClassName")).filter(field -> !field.blank())
+    Stream.of(spec.capacity(), spec.storageClassName()).filter(field -> !field.blank())
         .forEach(field -> field.forbidden("may not be specified" + INLINE));
-    if (!spec.at("csi").present()) {
-      spec.at("csi").required("has to be specified" + INLINE);
+    if (!spec.csi().present()) {
+      spec.csi().required("has to be specified" + INLINE);
     }
-    Values.requiredText(spec.at("accessModes"));
-    VolumeClaims.modes(spec.at("accessModes"));
-    var policy = spec.at("persistentVolumeReclaimPolicy");
+    Values.requiredText(spec.accessModes());
+    VolumeClaims.modes(spec.accessModes());
+    var policy = spec.persistentVolumeReclaimPolicy();
     if (!policy.blank() && !policy.is("Retain")) {
       policy.forbidden("may only be Retain" + INLINE);
     }
-    if (spec.at("volumeMode").present() && !spec.at("volumeMode").is("Filesystem")) {
-      spec.at("volumeMode").forbidden("may not specify volumeMode other than Filesystem" + INLINE);
+    if (spec.volumeMode().present() && !spec.volumeMode().is("Filesystem")) {
+      spec.volumeMode().forbidden("may not specify volumeMode other than Filesystem" + INLINE);
     }
     VolumeSources.check(spec, "");
   }

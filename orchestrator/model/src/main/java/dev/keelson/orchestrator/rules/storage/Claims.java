@@ -1,13 +1,14 @@
 package dev.keelson.orchestrator.rules.storage;
 
 import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimSpec;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,36 +19,36 @@ final class Claims {
 
   private Claims() {}
 
-  static void changed(FieldValue claim, FieldValue old) {
-    var spec = claim.at("spec");
-    var before = old.at("spec");
+  static void changed(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+    var spec = claim.spec();
+    var before = old.spec();
     VolumeClaims.spec(spec, spec.exact()
-        && Stream.of("dataSource", "dataSourceRef").noneMatch(source -> before.at(source, "apiGroup").present()));
-    if (!(spec.node() instanceof ObjectNode fields) || !(before.node() instanceof ObjectNode oldFields)) {
+        && !before.dataSource().apiGroup().present() && !before.dataSourceRef().apiGroup().present());
+    if (!spec.view().isPresent() || !before.view().isPresent()) {
       return;
     }
-    var left = fields.deepCopy();
-    var right = oldFields.deepCopy();
+    var left = spec.view().copy();
+    var right = before.view().copy();
     // The controller binds the claim, and gives a class to one that was made before there was a default.
-    Stream.of("volumeName", "storageClassName")
-        .filter(field -> spec.exact() ? !before.at(field).present() : before.at(field).blank())
-        .forEach(field -> List.of(left, right).forEach(copy -> copy.remove(field)));
-    if (old.at("status", "phase").is("Bound")) {
-      if (spec.at("resources", "requests").present()) { // removing all requests is no resize
+    Stream.of(before.volumeName(), before.storageClassName())
+        .filter(field -> spec.exact() ? !field.present() : field.blank())
+        .forEach(field -> List.of(left, right).forEach(copy -> copy.tree().remove(field.fieldName())));
+    if (old.status().phase().is("Bound")) {
+      if (spec.resources().requests().present()) { // removing all requests is no resize
         List.of(left, right).forEach(Claims::withoutSize);
       }
-      List.of(left, right).forEach(copy -> copy.remove(VolumeAttributes.FIELD));
+      List.of(left, right).forEach(PersistentVolumeClaimSpec::removeVolumeAttributesClassName);
     }
-    if (!spec.with(left).sameAs(before.with(right))) {
+    if (!spec.with(left.json()).sameAs(before.with(right.json()))) {
       spec.forbidden("spec is immutable after creation except resources.requests and volumeAttributesClassName for"
           + " bound claims\n" + Difference.of(before.node(), spec.node()));
     }
-    var size = spec.at("resources", "requests").at("storage");
-    if ((Amounts.compare(before.at("resources", "requests", "storage"), size) > 0 || !size.present())
-        && !mayShrinkTo(size, old.at("status", "capacity", "storage"))) {
+    var size = spec.resources().requests().dottedKey("storage");
+    if ((Amounts.compare(before.resources().requests().dottedKey("storage"), size) > 0 || !size.present())
+        && !mayShrinkTo(size, old.status().capacity().dottedKey("storage"))) {
       size.forbidden("field can not be less than status.capacity");
     }
-    Values.unchanged(spec.at("volumeMode").shownAs(claim.at("volumeMode")), before.at("volumeMode"));
+    Values.unchanged(spec.volumeMode().shownAs(claim.misspelled("volumeMode")), before.volumeMode());
     VolumeAttributes.ofChangedClaim(claim, old);
   }
 
@@ -56,12 +57,12 @@ final class Claims {
     return size.exact() ? Amounts.compare(size.orZero(), capacity.orZero()) > 0 : Amounts.compare(size, capacity) >= 0;
   }
 
-  static void statusChanged(FieldValue claim, FieldValue old) {
+  static void statusChanged(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     if (!claim.exact()) {
       return;
     }
-    claim.at("status", "capacity").entries().forEach(Claims::validQuantity);
-    var amounts = claim.at("status", "allocatedResources");
+    claim.status().capacity().entries().forEach(Claims::validQuantity);
+    var amounts = claim.status().allocatedResources();
     for (var name : amounts.keys()) {
       var shown = amounts.with(TextNode.valueOf(name));
       resourceName(shown);
@@ -69,7 +70,7 @@ final class Claims {
         validQuantity(amounts.key(name));
       }
     }
-    var states = claim.at("status", "allocatedResourceStatuses");
+    var states = claim.status().allocatedResourceStatuses();
     for (var name : states.keys()) {
       var shown = states.with(TextNode.valueOf(name));
       resourceName(shown);
@@ -92,9 +93,7 @@ final class Claims {
     }
   }
 
-  private static void withoutSize(ObjectNode spec) {
-    if (spec.path("resources").path("requests") instanceof ObjectNode requests) {
-      requests.remove("storage");
-    }
+  private static void withoutSize(PersistentVolumeClaimSpec spec) {
+    spec.resources().requests().texts().remove("storage");
   }
 }

@@ -1,39 +1,38 @@
 package dev.keelson.orchestrator.rules.storage;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
+import dev.keelson.orchestrator.rules.fields.core.v1.VolumeNodeAffinityField;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
 import java.util.List;
 import java.util.Set;
 
 /** Validates persistent volumes: each has exactly one source, which must not change. */
 final class PersistentVolumes {
-  /** Every other field of the spec is a source. */
-  private static final List<String> NO_SOURCES = List.of("capacity", "accessModes", "claimRef",
-      "persistentVolumeReclaimPolicy", "storageClassName", "mountOptions", "volumeMode", "nodeAffinity",
-      "volumeAttributesClassName");
   private static final Set<String> POLICIES = Set.of("Delete", "Recycle", "Retain");
 
   private PersistentVolumes() {}
 
-  static void check(FieldValue volume) {
-    var spec = volume.at("spec");
-    if (spec.at("accessModes").blank()) {
-      spec.at("accessModes").required("");
+  static void check(PersistentVolumeField volume) {
+    var spec = volume.spec();
+    if (spec.accessModes().blank()) {
+      spec.accessModes().required("");
     }
-    VolumeClaims.modes(spec.at("accessModes"));
-    capacity(spec.at("capacity"));
-    Values.supportedIfPresent(spec.at("persistentVolumeReclaimPolicy"), POLICIES);
-    affinity(spec.at("nodeAffinity"));
-    VolumeSources.check(spec, volume.at("metadata", "name").text());
-    if (!spec.at("storageClassName").blank()) {
-      Values.subdomain(spec.at("storageClassName"));
+    VolumeClaims.modes(spec.accessModes());
+    capacity(spec.capacity());
+    Values.supportedIfPresent(spec.persistentVolumeReclaimPolicy(), POLICIES);
+    affinity(spec.nodeAffinity());
+    VolumeSources.check(spec, volume.metadata().name().text());
+    if (!spec.storageClassName().blank()) {
+      Values.subdomain(spec.storageClassName());
     }
-    Values.supportedIfPresent(spec.at("volumeMode"), VolumeClaims.VOLUME_MODES);
+    Values.supportedIfPresent(spec.volumeMode(), VolumeClaims.VOLUME_MODES);
     VolumeAttributes.ofVolume(spec);
   }
 
@@ -48,36 +47,42 @@ final class PersistentVolumes {
     capacity.entries().forEach(Amounts::positive);
   }
 
-  private static void affinity(FieldValue affinity) {
+  private static void affinity(VolumeNodeAffinityField affinity) {
     if (!affinity.present()) {
       return;
     }
-    if (affinity.at("required").present()) {
-      Scheduling.nodeSelector(affinity.at("required"));
+    if (affinity.required().present()) {
+      Scheduling.nodeSelector(affinity.required());
     } else {
-      affinity.at("required").required("must specify required node constraints");
+      affinity.required().required("must specify required node constraints");
     }
   }
 
-  static void changed(FieldValue volume, FieldValue old) {
-    var spec = volume.at("spec");
-    var before = old.at("spec");
-    if (spec.node() instanceof ObjectNode fields && before.node() instanceof ObjectNode oldFields) {
-      var left = fields.deepCopy().without(NO_SOURCES);
-      var right = oldFields.deepCopy().without(NO_SOURCES);
-      if (spec.exact() && !before.at("csi", "controllerExpandSecretRef").present()
-          && left.path("csi") instanceof ObjectNode csi) {
-        csi.remove("controllerExpandSecretRef"); // may be added, so that an existing volume can be expanded
+  /** Every other field of the spec is a source. */
+  private static PersistentVolumeSpec sources(PersistentVolumeSpecField spec) {
+    return spec.view().copy().removeCapacity().removeAccessModes().removeClaimRef()
+        .removePersistentVolumeReclaimPolicy().removeStorageClassName().removeMountOptions().removeVolumeMode()
+        .removeNodeAffinity().removeVolumeAttributesClassName();
+  }
+
+  static void changed(PersistentVolumeField volume, PersistentVolumeField old) {
+    var spec = volume.spec();
+    var before = old.spec();
+    if (spec.view().isPresent() && before.view().isPresent()) {
+      var left = sources(spec);
+      var right = sources(before);
+      if (spec.exact() && !before.csi().controllerExpandSecretRef().present() && left.csi().isPresent()) {
+        left.csi().removeControllerExpandSecretRef(); // may be added, so that an existing volume can be expanded
       }
-      if (!spec.with(left).sameAs(before.with(right))) {
-        spec.at("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
-            + Difference.of(right, left));
+      if (!spec.with(left.json()).sameAs(before.with(right.json()))) {
+        spec.misspelled("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
+            + Difference.of(right.json(), left.json()));
       }
     }
-    Values.unchanged(spec.at("volumeMode").shownAs(volume.at("volumeMode")), before.at("volumeMode"));
+    Values.unchanged(spec.volumeMode().shownAs(volume.misspelled("volumeMode")), before.volumeMode());
     VolumeAttributes.ofChangedVolume(spec, before);
-    if (before.at("nodeAffinity").present()) {
-      Values.unchanged(spec.at("nodeAffinity").shownAs(volume.at("nodeAffinity")), before.at("nodeAffinity"),
+    if (before.nodeAffinity().present()) {
+      Values.unchanged(spec.nodeAffinity().shownAs(volume.misspelled("nodeAffinity")), before.nodeAffinity(),
           "field is immutable, except for updating from beta label to GA");
     }
   }

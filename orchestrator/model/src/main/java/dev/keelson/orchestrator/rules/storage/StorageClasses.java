@@ -1,15 +1,22 @@
 package dev.keelson.orchestrator.rules.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.DriverNames;
-import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.TopologySelectorTermField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSIDriverField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSIDriverSpecField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSINodeDriverField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSINodeField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSIStorageCapacityField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.StorageClassField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.TokenRequestField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,81 +33,80 @@ final class StorageClasses {
 
   private StorageClasses() {}
 
-  static void check(FieldValue storageClass) {
-    var provisioner = storageClass.at("provisioner");
+  static void check(StorageClassField storageClass) {
+    var provisioner = storageClass.provisioner();
     if (provisioner.blank()) {
       provisioner.required("");
     } else {
       Values.qualifiedName(provisioner.with(TextNode.valueOf(provisioner.text().toLowerCase(Locale.ROOT))));
     }
-    if (storageClass.at("parameters").size() > PARAMETERS_MAX) {
-      storageClass.at("parameters").tooLong(PARAMETERS_MAX);
+    if (storageClass.parameters().size() > PARAMETERS_MAX) {
+      storageClass.parameters().tooLong(PARAMETERS_MAX);
     }
-    Values.supported(storageClass.at("reclaimPolicy"), Set.of("Delete", "Retain"));
-    var mode = storageClass.at("volumeBindingMode");
+    Values.supported(storageClass.reclaimPolicy(), Set.of("Delete", "Retain"));
+    var mode = storageClass.volumeBindingMode();
     if (mode.present()) {
       Values.supported(mode, Set.of("Immediate", "WaitForFirstConsumer"));
     } else {
       mode.required("");
     }
     if (storageClass.exact()) {
-      if (storageClass.at("parameters").key("").present()) {
-        storageClass.at("parameters").invalid("", "field can not be empty.");
+      if (storageClass.parameters().key("").present()) {
+        storageClass.parameters().invalid("", "field can not be empty.");
       }
-      topologies(storageClass.at("allowedTopologies"));
+      topologies(storageClass.allowedTopologies());
     }
   }
 
-  private static void topologies(FieldValue terms) {
+  private static void topologies(ListField<TopologySelectorTermField> terms) {
     var seen = new HashSet<Map<String, Set<String>>>();
-    for (var term : terms.items()) {
+    for (var term : terms) {
       var valuesByKey = new HashMap<String, Set<String>>();
-      for (var requirement : term.at("matchLabelExpressions").items()) {
-        Values.requiredText(requirement.at("values"));
-        Values.unique(requirement.at("values"));
-        Values.qualifiedName(requirement.at("key"));
-        if (valuesByKey.put(requirement.at("key").text(), Set.copyOf(Values.texts(requirement.at("values")))) != null) {
-          requirement.at("key").duplicate();
+      for (var requirement : term.matchLabelExpressions()) {
+        Values.requiredText(requirement.values());
+        Values.unique(requirement.values());
+        Values.qualifiedName(requirement.key());
+        if (valuesByKey.put(requirement.key().text(), Set.copyOf(Values.texts(requirement.values()))) != null) {
+          requirement.key().duplicate();
         }
       }
       if (!seen.add(valuesByKey) || valuesByKey.isEmpty()) {
-        term.at("matchLabelExpressions").duplicate(TextNode.valueOf(""));
+        term.matchLabelExpressions().duplicate(TextNode.valueOf(""));
       }
     }
   }
 
-  static void changed(FieldValue storageClass, FieldValue old) {
-    for (var field : List.of("parameters", "provisioner", "reclaimPolicy")) {
-      if (!SemanticEquality.same(storageClass.at(field).node(), old.at(field).node())
-          || !storageClass.at(field).keys().equals(old.at(field).keys())) {
-        storageClass.at(field).forbidden("updates to " + field + " are forbidden.");
+  static void changed(StorageClassField storageClass, StorageClassField old) {
+    for (var field : List.of(storageClass.parameters(), storageClass.provisioner(), storageClass.reclaimPolicy())) {
+      if (!SemanticEquality.same(field.node(), field.in(old).node()) || !field.keys().equals(field.in(old).keys())) {
+        field.forbidden("updates to " + field.fieldName() + " are forbidden.");
       }
     }
-    Values.unchanged(storageClass.at("volumeBindingMode"), old.at("volumeBindingMode"));
+    Values.unchanged(storageClass.volumeBindingMode(), old.volumeBindingMode());
   }
 
-  static void driver(FieldValue driver) {
-    var spec = driver.at("spec");
-    for (var field : List.of("attachRequired", "podInfoOnMount", "storageCapacity")) {
-      if (!spec.at(field).present()) {
-        spec.at(field).required("");
+  static void driver(CSIDriverField driver) {
+    var spec = driver.spec();
+    for (var field : List.of(spec.attachRequired(), spec.podInfoOnMount(), spec.storageCapacity())) {
+      if (!field.present()) {
+        field.required("");
       }
     }
-    Values.supportedIfPresent(spec.at("fsGroupPolicy"), FS_GROUP_POLICIES);
-    var modes = spec.at("volumeLifecycleModes");
-    modes.items().forEach(mode -> Values.supported(mode.shownAs(modes), List.of("Persistent", "Ephemeral")));
+    Values.supportedIfPresent(spec.fsGroupPolicy(), FS_GROUP_POLICIES);
+    var modes = spec.volumeLifecycleModes();
+    modes.forEach(mode -> Values.supported(mode.shownAs(modes), List.of("Persistent", "Ephemeral")));
     newerDriverFields(spec);
     if (spec.exact()) {
-      tokenRequests(spec.at("tokenRequests"));
+      tokenRequests(spec.tokenRequests());
     }
   }
 
-  private static void tokenRequests(FieldValue requests) {
+  private static void tokenRequests(ListField<TokenRequestField> requests) {
     var audiences = new HashSet<String>();
-    for (var request : requests.items()) {
-      var seconds = request.at("expirationSeconds");
-      if (!audiences.add(request.at("audience").text())) {
-        request.at("audience").duplicate();
+    for (var request : requests) {
+      var seconds = request.expirationSeconds();
+      if (!audiences.add(request.audience().text())) {
+        request.audience().duplicate();
       } else if (seconds.present() && seconds.number() < Duration.ofMinutes(10).toSeconds()) {
         seconds.invalid("may not specify a duration less than 10 minutes");
       } else if (seconds.number() > 1L << 32) {
@@ -109,37 +115,37 @@ final class StorageClasses {
     }
   }
 
-  static void driverChanged(FieldValue driver, FieldValue old) {
-    var spec = driver.at("spec");
-    Values.unchanged(spec.at("attachRequired").shownAs(spec.at("attachedRequired")), old.at("spec", "attachRequired"));
-    Values.unchanging("volumeLifecycleModes").on(spec, old.at("spec"));
+  static void driverChanged(CSIDriverField driver, CSIDriverField old) {
+    var spec = driver.spec();
+    Values.unchanged(spec.attachRequired().shownAs(spec.misspelled("attachedRequired")), old.spec().attachRequired());
+    Values.unchanged(spec.volumeLifecycleModes(), old.spec().volumeLifecycleModes());
   }
 
-  private static void newerDriverFields(FieldValue spec) {
-    var period = spec.at("nodeAllocatableUpdatePeriodSeconds");
+  private static void newerDriverFields(CSIDriverSpecField spec) {
+    var period = spec.nodeAllocatableUpdatePeriodSeconds();
     if (spec.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && period.present()
         && period.number() < UPDATE_PERIOD_SECONDS_MIN) {
       period.invalid("must be greater than or equal to " + UPDATE_PERIOD_SECONDS_MIN + " seconds");
     }
-    var inSecrets = spec.at("serviceAccountTokenInSecrets");
+    var inSecrets = spec.serviceAccountTokenInSecrets();
     if (spec.enabled(Feature.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS) && inSecrets.present()
-        && spec.at("tokenRequests").blank()) {
+        && spec.tokenRequests().blank()) {
       inSecrets.invalid("serviceAccountTokenInSecrets is set but no tokenRequests are specified");
     }
   }
 
-  static void node(FieldValue node) {
+  static void node(CSINodeField node) {
     var names = new HashSet<String>();
-    for (var driver : node.at("spec", "drivers").items()) {
-      DriverNames.check(driver.at("name"));
-      Values.requiredText(driver.at("nodeID"));
-      if (!names.add(driver.at("name").text())) {
-        driver.at("name").duplicate();
+    for (var driver : node.spec().drivers()) {
+      DriverNames.check(driver.name());
+      Values.requiredText(driver.nodeID());
+      if (!names.add(driver.name().text())) {
+        driver.name().duplicate();
       }
       if (node.exact()) {
-        Values.notNegative(driver.at("allocatable", "count"));
+        Values.notNegative(driver.allocatable().count());
         var keys = new HashSet<String>();
-        for (var key : driver.at("topologyKeys").items()) {
+        for (var key : driver.topologyKeys()) {
           Values.qualifiedName(key.shownAs(driver));
           if (!keys.add(key.text())) {
             key.shownAs(driver).duplicate();
@@ -150,33 +156,33 @@ final class StorageClasses {
   }
 
   /** A driver is registered and removed as a whole. */
-  static void nodeChanged(FieldValue node, FieldValue old) {
+  static void nodeChanged(CSINodeField node, CSINodeField old) {
     if (!node.exact()) {
       return;
     }
     var stored = new HashMap<String, JsonNode>();
-    old.at("spec", "drivers").items().forEach(driver -> stored.put(driver.at("name").text(), fixedPart(driver)));
-    var drivers = node.at("spec", "drivers");
-    for (var driver : drivers.items()) {
-      var before = stored.get(driver.at("name").text());
+    old.spec().drivers().forEach(driver -> stored.put(driver.name().text(), fixedPart(driver)));
+    var drivers = node.spec().drivers();
+    for (var driver : drivers) {
+      var before = stored.get(driver.name().text());
       if (before != null && !driver.with(fixedPart(driver)).sameAs(driver.with(before))) {
         drivers.invalid(driver.node(), Values.IMMUTABLE);
       }
     }
   }
 
-  private static JsonNode fixedPart(FieldValue driver) {
-    return driver.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && driver.node() instanceof ObjectNode fields
-        ? fields.deepCopy().without("allocatable") : driver.node();
+  private static JsonNode fixedPart(CSINodeDriverField driver) {
+    return driver.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && driver.view().isPresent()
+        ? driver.view().copy().removeAllocatable().json() : driver.node();
   }
 
-  static void capacity(FieldValue capacity) {
+  static void capacity(CSIStorageCapacityField capacity) {
     if (capacity.exact()) {
-      LabelSelectors.check(capacity.at("nodeTopology"));
-      Values.subdomain(capacity.at("storageClassName"));
-      Amounts.amount("storage", capacity.at("capacity"));
+      LabelSelectors.check(capacity.nodeTopology());
+      Values.subdomain(capacity.storageClassName());
+      Amounts.amount("storage", capacity.capacity());
     } else {
-      Values.requiredText(capacity.at("storageClassName"));
+      Values.requiredText(capacity.storageClassName());
     }
   }
 }

@@ -3,35 +3,46 @@ package dev.keelson.orchestrator.rules.storage;
 import static dev.keelson.orchestrator.rules.check.MetadataRule.PREFIX_RECHECKED;
 import static dev.keelson.orchestrator.rules.check.MetadataRule.STATUS_RECHECKS_PREFIX;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSIDriverField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSINodeField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.CSIStorageCapacityField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.StorageClassField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.VolumeAttachmentField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.VolumeAttributesClassField;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 
 /** The rules of volumes, claims, classes and drivers. */
 public final class StorageRules {
-  public static final KindRules PERSISTENT_VOLUME = KindRules.of(PersistentVolumes::check, PersistentVolumes::changed)
-      .with(PREFIX_RECHECKED);
-  public static final KindRules PERSISTENT_VOLUME_CLAIM =
-      KindRules.of(VolumeClaims::check).changing(Claims::changed).status(Claims::statusChanged).with(PREFIX_RECHECKED);
-  public static final KindRules STORAGE_CLASS = KindRules.of(StorageClasses::check, StorageClasses::changed)
-      .with(PREFIX_RECHECKED);
-  public static final KindRules VOLUME_ATTRIBUTES_CLASS =
-      KindRules.of(VolumeAttributes::check, VolumeAttributes::changed).with(PREFIX_RECHECKED);
-  public static final KindRules VOLUME_ATTACHMENT =
-      KindRules.of(Attachments::created).changing(Attachments::changed).with(PREFIX_RECHECKED)
-          .with(STATUS_RECHECKS_PREFIX);
-  public static final KindRules CSI_DRIVER = KindRules.of(StorageClasses::driver, StorageClasses::driverChanged);
-  public static final KindRules CSI_NODE = KindRules.of(StorageClasses::node, StorageClasses::nodeChanged)
-      .with(PREFIX_RECHECKED);
-  public static final KindRules CSI_STORAGE_CAPACITY =
-      KindRules.of(StorageClasses::capacity, Values.unchanging("nodeTopology", "storageClassName"))
+  public static final KindRules<?> PERSISTENT_VOLUME =
+      KindRules.of(PersistentVolumeField::of, PersistentVolumes::check, PersistentVolumes::changed)
+          .with(PREFIX_RECHECKED);
+  public static final KindRules<?> PERSISTENT_VOLUME_CLAIM =
+      KindRules.of(PersistentVolumeClaimField::of, VolumeClaims::check)
+          .changing(Claims::changed).status(Claims::statusChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> STORAGE_CLASS =
+      KindRules.of(StorageClassField::of, StorageClasses::check, StorageClasses::changed).with(PREFIX_RECHECKED);
+  public static final KindRules<?> VOLUME_ATTRIBUTES_CLASS =
+      KindRules.of(VolumeAttributesClassField::of, VolumeAttributes::check, VolumeAttributes::changed)
+          .with(PREFIX_RECHECKED);
+  public static final KindRules<?> VOLUME_ATTACHMENT = KindRules.of(VolumeAttachmentField::of, Attachments::created)
+      .changing(Attachments::changed).with(PREFIX_RECHECKED).with(STATUS_RECHECKS_PREFIX);
+  public static final KindRules<?> CSI_DRIVER =
+      KindRules.of(CSIDriverField::of, StorageClasses::driver, StorageClasses::driverChanged);
+  public static final KindRules<?> CSI_NODE =
+      KindRules.of(CSINodeField::of, StorageClasses::node, StorageClasses::nodeChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> CSI_STORAGE_CAPACITY =
+      KindRules.of(CSIStorageCapacityField::of, StorageClasses::capacity,
+              (capacity, old) -> Values.unchangedFields(old, capacity.nodeTopology(), capacity.storageClassName()))
           .with(PREFIX_RECHECKED);
 
   private StorageRules() {}
 
   /** The spec of a claim template, as in a StatefulSet. */
-  public static void claimTemplate(FieldValue template) {
+  public static void claimTemplate(PersistentVolumeClaimField template) {
     VolumeClaims.check(template);
   }
 }

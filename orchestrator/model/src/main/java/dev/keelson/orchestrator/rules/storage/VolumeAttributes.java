@@ -4,27 +4,28 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
+import dev.keelson.orchestrator.rules.fields.storage.v1.VolumeAttributesClassField;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
 /** Validates VolumeAttributesClasses, and the references to them in volumes and claims. */
 final class VolumeAttributes {
-  static final String FIELD = "volumeAttributesClassName";
-
   private static final int PARAMETERS_MAX = 512;
   private static final int PARAMETER_BYTES_MAX = 256 * 1024;
 
   private VolumeAttributes() {}
 
-  static void check(FieldValue attributes) {
-    var driver = attributes.at("driverName");
+  static void check(VolumeAttributesClassField attributes) {
+    var driver = attributes.driverName();
     if (driver.blank()) {
       driver.required("");
     } else {
       Values.qualifiedName(driver.with(TextNode.valueOf(driver.text().toLowerCase(Locale.ROOT))));
     }
-    parameters(attributes.at("parameters"));
+    parameters(attributes.parameters());
   }
 
   private static void parameters(FieldValue parameters) {
@@ -44,27 +45,26 @@ final class VolumeAttributes {
     }
   }
 
-  static void changed(FieldValue attributes, FieldValue old) {
-    for (var field : List.of("driverName", "parameters")) {
-      if (!SemanticEquality.same(attributes.at(field).node(), old.at(field).node())
-          || !attributes.at(field).keys().equals(old.at(field).keys())) {
-        attributes.at(field).forbidden("updates to " + field + " are forbidden.");
+  static void changed(VolumeAttributesClassField attributes, VolumeAttributesClassField old) {
+    for (var field : List.of(attributes.driverName(), attributes.parameters())) {
+      if (!SemanticEquality.same(field.node(), field.in(old).node()) || !field.keys().equals(field.in(old).keys())) {
+        field.forbidden("updates to " + field.fieldName() + " are forbidden.");
       }
     }
   }
 
   /** A class can be taken back only as long as none was applied. */
-  static void ofChangedClaim(FieldValue claim, FieldValue old) {
-    var name = claim.at("spec", FIELD);
-    if (name.blank() && !name.node().equals(old.at("spec", FIELD).node())
-        && old.at("status", "currentVolumeAttributesClassName").present()) {
+  static void ofChangedClaim(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+    var name = claim.spec().volumeAttributesClassName();
+    if (name.blank() && !name.node().equals(old.spec().volumeAttributesClassName().node())
+        && old.status().currentVolumeAttributesClassName().present()) {
       name.forbidden("update to " + (name.present() ? "empty string" : "nil")
           + " is forbidden when status.currentVolumeAttributesClassName is not nil");
     }
   }
 
-  static void ofVolume(FieldValue spec) {
-    var name = spec.at(FIELD);
+  static void ofVolume(PersistentVolumeSpecField spec) {
+    var name = spec.volumeAttributesClassName();
     if (!name.present()) {
       return;
     }
@@ -73,14 +73,14 @@ final class VolumeAttributes {
     } else {
       Values.subdomain(name);
     }
-    if (!spec.at("csi").present()) {
-      spec.at("csi").required("has to be specified when using volumeAttributesClassName");
+    if (!spec.csi().present()) {
+      spec.csi().required("has to be specified when using volumeAttributesClassName");
     }
   }
 
-  static void ofChangedVolume(FieldValue spec, FieldValue before) {
-    if (before.at(FIELD).present() && !spec.at(FIELD).present()) {
-      spec.at(FIELD).forbidden("update from non-nil value to nil is forbidden");
+  static void ofChangedVolume(PersistentVolumeSpecField spec, PersistentVolumeSpecField before) {
+    if (before.volumeAttributesClassName().present() && !spec.volumeAttributesClassName().present()) {
+      spec.volumeAttributesClassName().forbidden("update from non-nil value to nil is forbidden");
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.rules.workload;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.batch.v1.CronJobField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobTemplateSpecField;
 import dev.keelson.orchestrator.value.CronSchedule;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.time.DateTimeException;
@@ -15,25 +17,25 @@ final class CronJobs {
 
   private CronJobs() {}
 
-  static void created(FieldValue cronJob) {
+  static void created(CronJobField cronJob) {
     check(cronJob);
-    var name = cronJob.at("metadata", "name");
+    var name = cronJob.metadata().name();
     if (name.text().length() > NAME_CHARACTERS_MAX) {
       name.invalid("must be no more than " + NAME_CHARACTERS_MAX + " characters");
     }
   }
 
-  static void check(FieldValue cronJob) {
-    var spec = cronJob.at("spec");
-    schedule(spec.at("schedule"));
-    Values.notNegative(spec.at("startingDeadlineSeconds"));
-    if (spec.at("timeZone").present()) {
-      zone(spec.at("timeZone"));
+  static void check(CronJobField cronJob) {
+    var spec = cronJob.spec();
+    schedule(spec.schedule());
+    Values.notNegative(spec.startingDeadlineSeconds());
+    if (spec.timeZone().present()) {
+      zone(spec.timeZone());
     }
-    Values.oneOf(spec.at("concurrencyPolicy"), List.of("Allow", "Forbid", "Replace"));
-    template(spec.at("jobTemplate"));
-    Values.notNegative(spec.at("successfulJobsHistoryLimit"));
-    Values.notNegative(spec.at("failedJobsHistoryLimit"));
+    Values.oneOf(spec.concurrencyPolicy(), List.of("Allow", "Forbid", "Replace"));
+    template(spec.jobTemplate());
+    Values.notNegative(spec.successfulJobsHistoryLimit());
+    Values.notNegative(spec.failedJobsHistoryLimit());
   }
 
   private static void schedule(FieldValue schedule) {
@@ -70,15 +72,15 @@ final class CronJobs {
     }
   }
 
-  private static void template(FieldValue template) {
-    var spec = template.at("spec");
+  private static void template(JobTemplateSpecField template) {
+    var spec = template.spec();
     Jobs.spec(spec);
     SuccessPolicies.check(spec);
-    if (spec.at("selector").present()) {
-      spec.at("selector").invalid("`selector` will be auto-generated");
+    if (spec.selector().present()) {
+      spec.selector().invalid("`selector` will be auto-generated");
     }
-    if (spec.at("manualSelector").flag()) {
-      spec.at("manualSelector").unsupported(spec.at("manualSelector").node(), List.of("nil", "false"));
+    if (spec.manualSelector().flag()) {
+      spec.manualSelector().unsupported(spec.manualSelector().node(), List.of("nil", "false"));
     }
   }
 }

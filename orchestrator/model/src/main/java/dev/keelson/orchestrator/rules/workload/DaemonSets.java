@@ -1,40 +1,43 @@
 package dev.keelson.orchestrator.rules.workload;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apps.v1.ControllerRevisionField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DaemonSetField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DaemonSetUpdateStrategyField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.RollingUpdateDaemonSetField;
 import java.util.List;
 
 /** Validates daemon sets and controller revisions. */
 final class DaemonSets {
   private DaemonSets() {}
 
-  static void check(FieldValue set) {
-    var spec = set.at("spec");
-    Templates.selector(spec, "daemonset");
-    Templates.matched(spec);
-    Templates.serving(spec.at("template"), "DaemonSet");
-    Values.notNegative(spec.at("minReadySeconds"));
-    strategy(spec.at("updateStrategy"));
-    Values.notNegative(spec.at("revisionHistoryLimit"));
+  static void check(DaemonSetField set) {
+    var spec = set.spec();
+    Templates.selector(spec.selector(), "daemonset");
+    Templates.matched(spec.selector(), spec.template());
+    Templates.serving(spec.template(), "DaemonSet");
+    Values.notNegative(spec.minReadySeconds());
+    strategy(spec.updateStrategy());
+    Values.notNegative(spec.revisionHistoryLimit());
   }
 
-  private static void strategy(FieldValue strategy) {
-    var rolling = strategy.at("rollingUpdate");
-    if (strategy.at("type").is("RollingUpdate")) {
+  private static void strategy(DaemonSetUpdateStrategyField strategy) {
+    var rolling = strategy.rollingUpdate();
+    if (strategy.type().is("RollingUpdate")) {
       if (rolling.present()) {
         rolling(rolling);
       } else {
         rolling.required("");
       }
-    } else if (!strategy.at("type").is("OnDelete")) {
-      Templates.unknownStrategy(strategy, List.of("RollingUpdate", "OnDelete"));
+    } else if (!strategy.type().is("OnDelete")) {
+      Templates.unknownStrategy(strategy, strategy.type(), List.of("RollingUpdate", "OnDelete"));
     }
   }
 
-  private static void rolling(FieldValue rolling) {
-    var unavailable = rolling.at("maxUnavailable");
-    var surge = rolling.at("maxSurge");
+  private static void rolling(RollingUpdateDaemonSetField rolling) {
+    var unavailable = rolling.maxUnavailable();
+    var surge = rolling.maxSurge();
     PercentOrCount.check(unavailable);
     PercentOrCount.check(surge);
     PercentOrCount.notOverAll(unavailable);
@@ -46,23 +49,30 @@ final class DaemonSets {
     }
   }
 
-  static void changed(FieldValue set, FieldValue old) {
+  static void changed(DaemonSetField set, DaemonSetField old) {
     check(set);
-    Values.unchanged(set.at("spec", "selector"), old.at("spec", "selector"));
+    Values.unchanged(set.spec().selector(), old.spec().selector());
   }
 
-  static void statusChanged(FieldValue set, FieldValue old) {
-    Counts.notNegative(set.at("status"), "currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled",
-        "numberReady", "observedGeneration", "updatedNumberScheduled", "numberAvailable", "numberUnavailable");
-    Counts.collisions(set.at("status"), old.at("status"));
+  static void statusChanged(DaemonSetField set, DaemonSetField old) {
+    var status = set.status();
+    Counts.notNegative(status.currentNumberScheduled(), status.numberMisscheduled(), status.desiredNumberScheduled(),
+        status.numberReady(), status.observedGeneration(), status.updatedNumberScheduled(), status.numberAvailable(),
+        status.numberUnavailable());
+    Counts.collisions(status.collisionCount(), old.status().collisionCount());
   }
 
-  static void revision(FieldValue revision) {
-    if (!revision.at("data").present()) {
-      revision.at("data").required("data is mandatory");
-    } else if (revision.exact() && !revision.at("data").node().isObject()) {
-      revision.at("data").required("data must be a valid JSON object");
+  static void revisionChanged(ControllerRevisionField revision, ControllerRevisionField old) {
+    Values.unchanged(revision.data(), old.data());
+    Values.notNegative(revision.revision());
+  }
+
+  static void revision(ControllerRevisionField revision) {
+    if (!revision.data().present()) {
+      revision.data().required("data is mandatory");
+    } else if (revision.exact() && !revision.data().node().isObject()) {
+      revision.data().required("data must be a valid JSON object");
     }
-    Values.notNegative(revision.at("revision"));
+    Values.notNegative(revision.revision());
   }
 }

@@ -1,41 +1,43 @@
 package dev.keelson.orchestrator.rules.workload;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DeploymentField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DeploymentStrategyField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.RollingUpdateDeploymentField;
 import java.util.List;
 
 /** Validates deployments. */
 final class Deployments {
   private Deployments() {}
 
-  static void check(FieldValue deployment) {
-    var spec = deployment.at("spec");
-    Values.notNegative(spec.at("replicas"));
-    Templates.replicated(spec);
-    strategy(spec.at("strategy"));
-    Values.notNegative(spec.at("minReadySeconds"));
-    if (spec.at("revisionHistoryLimit").present()) {
-      Values.notNegative(spec.at("revisionHistoryLimit"));
+  static void check(DeploymentField deployment) {
+    var spec = deployment.spec();
+    Values.notNegative(spec.replicas());
+    Templates.replicated(spec.selector(), spec.template());
+    strategy(spec.strategy());
+    Values.notNegative(spec.minReadySeconds());
+    if (spec.revisionHistoryLimit().present()) {
+      Values.notNegative(spec.revisionHistoryLimit());
     }
-    var deadline = spec.at("progressDeadlineSeconds");
+    var deadline = spec.progressDeadlineSeconds();
     if (deadline.present()) {
       Values.notNegative(deadline);
-      if (deadline.number() <= spec.at("minReadySeconds").number()) {
+      if (deadline.number() <= spec.minReadySeconds().number()) {
         deadline.invalid("must be greater than minReadySeconds");
       }
     }
   }
 
-  private static void strategy(FieldValue strategy) {
-    var type = strategy.at("type");
-    var rolling = strategy.at("rollingUpdate");
+  private static void strategy(DeploymentStrategyField strategy) {
+    var type = strategy.type();
+    var rolling = strategy.rollingUpdate();
     if (type.is("Recreate")) {
       if (rolling.present()) {
         rolling.forbidden("may not be specified when strategy `type` is 'Recreate'");
       }
     } else if (!type.is("RollingUpdate")) {
-      Templates.unknownStrategy(strategy, List.of("Recreate", "RollingUpdate"));
+      Templates.unknownStrategy(strategy, strategy.type(), List.of("Recreate", "RollingUpdate"));
     } else if (!rolling.present()) {
       rolling.required("this should be defaulted and never be nil");
     } else {
@@ -43,26 +45,28 @@ final class Deployments {
     }
   }
 
-  private static void rolling(FieldValue rolling) {
-    var unavailable = rolling.at("maxUnavailable");
+  private static void rolling(RollingUpdateDeploymentField rolling) {
+    var unavailable = rolling.maxUnavailable();
     PercentOrCount.check(unavailable);
-    PercentOrCount.check(rolling.at("maxSurge"));
-    if (PercentOrCount.isZero(unavailable) && PercentOrCount.isZero(rolling.at("maxSurge"))) {
+    PercentOrCount.check(rolling.maxSurge());
+    if (PercentOrCount.isZero(unavailable) && PercentOrCount.isZero(rolling.maxSurge())) {
       unavailable.orZero().invalid("may not be 0 when `maxSurge` is 0");
     }
     PercentOrCount.notOverAll(unavailable);
   }
 
-  static void changed(FieldValue deployment, FieldValue old) {
+  static void changed(DeploymentField deployment, DeploymentField old) {
     check(deployment);
-    Values.unchanged(deployment.at("spec", "selector"), old.at("spec", "selector"));
+    Values.unchanged(deployment.spec().selector(), old.spec().selector());
   }
 
-  static void statusChanged(FieldValue deployment, FieldValue old) {
-    var status = deployment.at("status");
-    Counts.notNegative(status, "observedGeneration", "replicas", "updatedReplicas", "readyReplicas",
-        "availableReplicas", "unavailableReplicas", "terminatingReplicas");
-    Counts.withinReplicas(status, "updatedReplicas", "readyReplicas", "availableReplicas");
-    Counts.collisions(status, old.at("status"));
+  static void statusChanged(DeploymentField deployment, DeploymentField old) {
+    var status = deployment.status();
+    Counts.notNegative(status.observedGeneration(), status.replicas(), status.updatedReplicas(), status.readyReplicas(),
+        status.availableReplicas(), status.unavailableReplicas(), status.terminatingReplicas());
+    Counts.within(status.replicas(), "status.replicas",
+        status.updatedReplicas(), status.readyReplicas(), status.availableReplicas());
+    Counts.within(status.readyReplicas(), "readyReplicas", status.availableReplicas());
+    Counts.collisions(status.collisionCount(), old.status().collisionCount());
   }
 }

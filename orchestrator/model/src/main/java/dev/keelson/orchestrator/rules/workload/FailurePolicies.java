@@ -1,10 +1,15 @@
 package dev.keelson.orchestrator.rules.workload;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobSpecField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.PodFailurePolicyField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.PodFailurePolicyOnExitCodesRequirementField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.PodFailurePolicyRuleField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates a job's pod failure policy. */
 final class FailurePolicies {
@@ -14,32 +19,32 @@ final class FailurePolicies {
 
   private FailurePolicies() {}
 
-  static void check(FieldValue policy, FieldValue spec) {
-    var rules = policy.at("rules");
+  static void check(PodFailurePolicyField policy, JobSpecField spec) {
+    var rules = policy.rules();
     if (rules.size() > RULES_MAX) {
       rules.tooMany(RULES_MAX);
     }
-    rules.items().forEach(rule -> rule(rule, spec));
+    rules.forEach(rule -> rule(rule, spec));
   }
 
-  private static void rule(FieldValue rule, FieldValue spec) {
-    var action = rule.at("action");
+  private static void rule(PodFailurePolicyRuleField rule, JobSpecField spec) {
+    var action = rule.action();
     if (action.blank()) {
       action.required("valid values: [\"Count\" \"FailIndex\" \"FailJob\" \"Ignore\"]");
-    } else if (action.is("FailIndex") && !spec.at("backoffLimitPerIndex").present()) {
+    } else if (action.is("FailIndex") && !spec.backoffLimitPerIndex().present()) {
       action.invalid("requires the backoffLimitPerIndex to be set");
     } else {
       Values.supported(action, ACTIONS);
     }
-    var codes = rule.at("onExitCodes");
-    var conditions = rule.at("onPodConditions");
+    var codes = rule.onExitCodes();
+    var conditions = rule.onPodConditions();
     if (codes.present()) {
       codes(codes, spec);
     }
-    for (var condition : conditions.items()) {
-      Values.qualifiedName(condition.at("type"));
+    for (var condition : conditions) {
+      Values.qualifiedName(condition.type());
       if (rule.exact()) {
-        Values.supported(condition.at("status"), Set.of("False", "True", "Unknown"));
+        Values.supported(condition.status(), Set.of("False", "True", "Unknown"));
       }
     }
     if (codes.present() && !conditions.blank()) {
@@ -49,18 +54,18 @@ final class FailurePolicies {
     }
   }
 
-  private static void codes(FieldValue codes, FieldValue spec) {
-    var operator = codes.at("operator");
+  private static void codes(PodFailurePolicyOnExitCodesRequirementField codes, JobSpecField spec) {
+    var operator = codes.operator();
     if (operator.blank()) {
       operator.required("valid values: [\"In\" \"NotIn\"]");
     } else {
       Values.supported(operator, Set.of("In", "NotIn"));
     }
-    var name = codes.at("containerName");
-    if (name.present() && !hasContainer(spec.at("template", "spec"), name.text())) {
+    var name = codes.containerName();
+    if (name.present() && !hasContainer(spec.template().spec(), name.text())) {
       name.invalid("must be one of the container or initContainer names in the pod template");
     }
-    var values = codes.at("values");
+    var values = codes.values();
     if (values.blank()) {
       values.invalid("at least one value is required");
     } else if (values.size() > CODES_MAX) {
@@ -69,7 +74,7 @@ final class FailurePolicies {
     var seen = new HashSet<Long>();
     var before = Long.MIN_VALUE;
     var ordered = true;
-    for (var value : values.items()) {
+    for (var value : values) {
       if (operator.is("In") && value.number() == 0) {
         value.invalid("must not be 0 for the In operator");
       }
@@ -84,8 +89,8 @@ final class FailurePolicies {
     }
   }
 
-  private static boolean hasContainer(FieldValue pod, String name) {
-    return List.of("containers", "initContainers").stream().flatMap(list -> pod.at(list).items().stream())
-        .anyMatch(container -> container.at("name").is(name));
+  private static boolean hasContainer(PodSpecField pod, String name) {
+    return Stream.of(pod.containers(), pod.initContainers()).flatMap(ListField::stream)
+        .anyMatch(container -> container.name().is(name));
   }
 }

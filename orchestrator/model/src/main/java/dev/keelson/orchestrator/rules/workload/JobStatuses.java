@@ -2,6 +2,9 @@ package dev.keelson.orchestrator.rules.workload;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobSpecField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobStatusField;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.HashSet;
 import java.util.List;
@@ -14,46 +17,47 @@ final class JobStatuses {
 
   private JobStatuses() {}
 
-  static void changed(FieldValue job, FieldValue old) {
-    var spec = job.at("spec");
-    var status = job.at("status");
-    Counts.notNegative(status, "active", "succeeded", "failed", "ready", "terminating");
+  static void changed(JobField job, JobField old) {
+    var spec = job.spec();
+    var status = job.status();
+    Counts.notNegative(status.active(), status.succeeded(), status.failed(), status.ready(), status.terminating());
     // An elastic Job that is scaled down loses succeeded indexes.
-    boolean elastic = spec.at("completionMode").is("Indexed")
-        && spec.at("completions").number() == spec.at("parallelism").number();
-    for (var field : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
-      if (status.at(field).number() < old.at("status", field).number()) {
-        status.at(field).orZero().invalid("cannot decrease the " + field + " counter");
+    boolean elastic = spec.completionMode().is("Indexed")
+        && spec.completions().number() == spec.parallelism().number();
+    for (var field : elastic ? List.of(status.failed()) : List.of(status.failed(), status.succeeded())) {
+      if (field.number() < field.in(old.status()).number()) {
+        field.orZero().invalid("cannot decrease the " + field.fieldName() + " counter");
       }
     }
     for (var type : List.of("Failed", "Complete", "FailureTarget")) {
-      if (isTrue(old.at("status"), type) && !isTrue(status, type)) {
-        Consumer<String> error = job.exact() ? status.at("conditions")::invalidWhole : status.at("conditions")::invalid;
+      if (isTrue(old.status(), type) && !isTrue(status, type)) {
+        Consumer<String> error = job.exact() ? status.conditions()::invalidWhole : status.conditions()::invalid;
         error.accept("cannot disable the terminal " + type + "=True condition");
       }
     }
     if (job.exact()) {
       pods(status);
       indexes(spec, status);
-      conditions(spec, status, old.at("status"));
-      times(spec, status, old.at("status"));
+      conditions(spec, status, old.status());
+      times(spec, status, old.status());
     }
   }
 
-  private static void pods(FieldValue status) {
+  private static void pods(JobStatusField status) {
     if (isFinished(status)) {
-      Stream.of("active", "terminating").filter(field -> status.at(field).number() > 0)
-          .forEach(field -> status.at(field).invalid(field + ">0 is invalid for finished job"));
-      if (status.at("uncountedTerminatedPods").entries().anyMatch(list -> !list.blank())) {
-        status.at("uncountedTerminatedPods").invalid("must be empty for finished job");
+      Stream.of(status.active(), status.terminating()).filter(field -> field.number() > 0)
+          .forEach(field -> field.invalid(field.fieldName() + ">0 is invalid for finished job"));
+      if (status.uncountedTerminatedPods().entries().anyMatch(list -> !list.blank())) {
+        status.uncountedTerminatedPods().invalid("must be empty for finished job");
       }
     }
-    if (status.at("ready").present() && status.at("ready").number() > status.at("active").number()) {
-      status.at("ready").invalid("cannot set more ready pods than active");
+    if (status.ready().present() && status.ready().number() > status.active().number()) {
+      status.ready().invalid("cannot set more ready pods than active");
     }
     var seen = new HashSet<String>();
-    for (var list : List.of("succeeded", "failed")) {
-      for (var uid : status.at("uncountedTerminatedPods", list).items()) {
+    var uncounted = status.uncountedTerminatedPods();
+    for (var list : List.of(uncounted.succeeded(), uncounted.failed())) {
+      for (var uid : list) {
         if (uid.blank()) {
           uid.invalid("must not be empty");
         } else if (!seen.add(uid.text())) {
@@ -63,41 +67,41 @@ final class JobStatuses {
     }
   }
 
-  private static void indexes(FieldValue spec, FieldValue status) {
-    if (!status.at("completedIndexes").blank() && !spec.at("completionMode").is("Indexed")) {
-      status.at("completedIndexes").invalid("cannot set non-empty completedIndexes when non-indexed completion mode");
+  private static void indexes(JobSpecField spec, JobStatusField status) {
+    if (!status.completedIndexes().blank() && !spec.completionMode().is("Indexed")) {
+      status.completedIndexes().invalid("cannot set non-empty completedIndexes when non-indexed completion mode");
     }
-    if (status.at("failedIndexes").present() && !spec.at("backoffLimitPerIndex").present()) {
-      status.at("failedIndexes").invalid("cannot set non-null failedIndexes when backoffLimitPerIndex is null");
+    if (status.failedIndexes().present() && !spec.backoffLimitPerIndex().present()) {
+      status.failedIndexes().invalid("cannot set non-null failedIndexes when backoffLimitPerIndex is null");
     }
-    if (!spec.at("completions").present()) {
+    if (!spec.completions().present()) {
       return;
     }
-    long completions = spec.at("completions").number();
-    format(status, "completedIndexes", completions);
-    if (spec.at("backoffLimitPerIndex").present()) {
-      format(status, "failedIndexes", completions);
+    long completions = spec.completions().number();
+    format(status.completedIndexes(), completions);
+    if (spec.backoffLimitPerIndex().present()) {
+      format(status.failedIndexes(), completions);
     }
-    var failed = status.at("failedIndexes");
+    var failed = status.failedIndexes();
     if (!failed.blank()) {
-      Indexes.firstInBoth(status.at("completedIndexes").text(), failed.text(), completions)
+      Indexes.firstInBoth(status.completedIndexes().text(), failed.text(), completions)
           .ifPresent(index -> failed.invalid("failedIndexes and completedIndexes overlap at index: " + index));
     }
   }
 
-  private static void format(FieldValue status, String field, long completions) {
+  private static void format(FieldValue field, long completions) {
     try {
-      var _ = Indexes.count(status.at(field).text(), completions);
+      var _ = Indexes.count(field.text(), completions);
     } catch (InvalidValue wrong) {
-      status.at(field).invalid("error parsing " + field + ": " + wrong.text());
+      field.invalid("error parsing " + field.fieldName() + ": " + wrong.text());
     }
   }
 
-  private static void conditions(FieldValue spec, FieldValue status, FieldValue before) {
-    var conditions = status.at("conditions");
+  private static void conditions(JobSpecField spec, JobStatusField status, JobStatusField before) {
+    var conditions = status.conditions();
     if (isTrue(status, "Complete") && !isTrue(status, CRITERIA_MET)) {
       conditions.invalidWhole("cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
-      if (spec.at("successPolicy").present()) {
+      if (spec.successPolicy().present()) {
         conditions.invalidWhole("cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True");
       }
     }
@@ -118,44 +122,44 @@ final class JobStatuses {
     }
   }
 
-  private static void times(FieldValue spec, FieldValue status, FieldValue before) {
-    var completion = status.at("completionTime");
+  private static void times(JobSpecField spec, JobStatusField status, JobStatusField before) {
+    var completion = status.completionTime();
     boolean complete = isTrue(status, "Complete");
     if (completion.present() && !complete) {
       completion.invalid("cannot set completionTime when there is no Complete=True condition");
     } else if (complete && !completion.present()) {
       completion.required("completionTime is required for Complete jobs");
     }
-    if (completion.present() && before.at("completionTime").present()) {
-      Values.unchanged(completion, before.at("completionTime"));
+    if (completion.present() && before.completionTime().present()) {
+      Values.unchanged(completion, before.completionTime());
     }
-    var start = status.at("startTime");
+    var start = status.startTime();
     // Decoding has converted both to UTC.
     if (completion.present() && completion.text().compareTo(start.text()) < 0) {
       completion.invalid("must be equal to or after `startTime`");
     }
-    boolean suspended = spec.at("suspend").flag();
+    boolean suspended = spec.suspend().flag();
     // A suspended Job that needs no completions finishes without ever starting.
-    if (isFinished(status) && !start.present() && !(suspended && spec.at("completions").is("0"))) {
+    if (isFinished(status) && !start.present() && !(suspended && spec.completions().is("0"))) {
       start.required("startTime is required for finished job");
     }
     // A Job that is resumed starts again.
     boolean resumed = isTrue(before, "Suspended") && has(status, "Suspended", "False");
-    if (before.at("startTime").present() && !start.is(before.at("startTime").text()) && !resumed && !suspended) {
+    if (before.startTime().present() && !start.is(before.startTime().text()) && !resumed && !suspended) {
       start.required("startTime cannot be removed for unsuspended job");
     }
   }
 
-  private static boolean isFinished(FieldValue status) {
+  private static boolean isFinished(JobStatusField status) {
     return isTrue(status, "Complete") || isTrue(status, "Failed");
   }
 
-  static boolean isTrue(FieldValue status, String type) {
+  static boolean isTrue(JobStatusField status, String type) {
     return has(status, type, "True");
   }
 
-  private static boolean has(FieldValue status, String type, String value) {
-    return status.at("conditions").items().stream()
-        .anyMatch(condition -> condition.at("type").is(type) && condition.at("status").is(value));
+  private static boolean has(JobStatusField status, String type, String value) {
+    return status.conditions().stream()
+        .anyMatch(condition -> condition.type().is(type) && condition.status().is(value));
   }
 }

@@ -2,43 +2,48 @@ package dev.keelson.orchestrator.rules.workload;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apps.v1.ReplicaSetField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ReplicationControllerField;
 import dev.keelson.orchestrator.selector.LabelSelector;
 
 /** Validates replica sets and replication controllers. */
 final class Replicas {
   private Replicas() {}
 
-  static void set(FieldValue set) {
-    var spec = set.at("spec");
-    Values.notNegative(spec.at("replicas"));
-    Values.notNegative(spec.at("minReadySeconds"));
-    Templates.replicated(spec);
+  static void set(ReplicaSetField set) {
+    var spec = set.spec();
+    Values.notNegative(spec.replicas());
+    Values.notNegative(spec.minReadySeconds());
+    Templates.replicated(spec.selector(), spec.template());
   }
 
-  static void setChanged(FieldValue set, FieldValue old) {
+  static void setChanged(ReplicaSetField set, ReplicaSetField old) {
     set(set);
-    Values.unchanged(set.at("spec", "selector"), old.at("spec", "selector"));
+    Values.unchanged(set.spec().selector(), old.spec().selector());
   }
 
-  static void controller(FieldValue controller) {
-    var spec = controller.at("spec");
-    Values.notNegative(spec.at("minReadySeconds"));
-    if (spec.at("selector").blank()) {
-      spec.at("selector").required("");
+  static void controller(ReplicationControllerField controller) {
+    var spec = controller.spec();
+    Values.notNegative(spec.minReadySeconds());
+    if (spec.selector().blank()) {
+      spec.selector().required("");
     }
-    Values.notNegative(spec.at("replicas"));
-    if (!spec.at("template").present()) {
-      spec.at("template").required("");
+    Values.notNegative(spec.replicas());
+    if (!spec.template().present()) {
+      spec.template().required("");
       return;
     }
-    Templates.matched(spec, LabelSelector.ofLabels(spec.at("selector").node()));
-    Templates.serving(spec.at("template"), "ReplicationController");
+    Templates.matched(LabelSelector.ofLabels(spec.view().selector()), spec.template());
+    Templates.serving(spec.template(), "ReplicationController");
   }
 
+  /** The status of a ReplicationController has the same counters, except for terminatingReplicas. */
   static void statusChanged(FieldValue object, FieldValue old) {
-    var status = object.at("status");
-    Counts.notNegative(status, "replicas", "fullyLabeledReplicas", "readyReplicas", "availableReplicas",
-        "observedGeneration", "terminatingReplicas");
-    Counts.withinReplicas(status, "fullyLabeledReplicas", "readyReplicas", "availableReplicas");
+    var status = ReplicaSetField.of(object).status();
+    Counts.notNegative(status.replicas(), status.fullyLabeledReplicas(), status.readyReplicas(),
+        status.availableReplicas(), status.observedGeneration(), status.terminatingReplicas());
+    Counts.within(status.replicas(), "status.replicas",
+        status.fullyLabeledReplicas(), status.readyReplicas(), status.availableReplicas());
+    Counts.within(status.readyReplicas(), "readyReplicas", status.availableReplicas());
   }
 }

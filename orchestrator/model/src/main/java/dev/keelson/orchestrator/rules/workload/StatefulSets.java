@@ -1,81 +1,85 @@
 package dev.keelson.orchestrator.rules.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.Metadata;
 import dev.keelson.orchestrator.rules.check.PercentOrCount;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apps.v1.RollingUpdateStatefulSetStrategyField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetSpecField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetUpdateStrategyField;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateSpecField;
+import dev.keelson.orchestrator.rules.meta.Metadata;
 import dev.keelson.orchestrator.rules.pod.PodSpecs;
 import dev.keelson.orchestrator.rules.storage.StorageRules;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimVolumeSource;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.util.List;
 
 /** Validates stateful sets. */
 final class StatefulSets {
   private static final List<String> RETENTION = List.of("Retain", "Delete");
-  private static final List<String> MUTABLE = List.of("replicas", "ordinals", "template", "updateStrategy",
-      "revisionHistoryLimit", "persistentVolumeClaimRetentionPolicy", "minReadySeconds");
 
   private StatefulSets() {}
 
-  static void created(FieldValue set) {
+  static void created(StatefulSetField set) {
     check(set);
-    if (set.exact() && !set.at("spec", "serviceName").blank()) {
-      Values.label(set.at("spec", "serviceName"));
+    if (set.exact() && !set.spec().serviceName().blank()) {
+      Values.label(set.spec().serviceName());
     }
     if (set.release().atLeast(Release.V1_34)) {
-      set.at("spec", "volumeClaimTemplates").items().forEach(StorageRules::claimTemplate);
+      set.spec().volumeClaimTemplates().forEach(StorageRules::claimTemplate);
     }
   }
 
-  private static void check(FieldValue set) {
-    var spec = set.at("spec");
-    var policy = spec.at("podManagementPolicy");
+  private static void check(StatefulSetField set) {
+    var spec = set.spec();
+    var policy = spec.podManagementPolicy();
     if (policy.blank()) {
       policy.required("");
     } else if (!policy.is("OrderedReady") && !policy.is("Parallel")) {
       policy.invalid("must be 'OrderedReady' or 'Parallel'");
     }
-    strategy(spec.at("updateStrategy"));
-    Values.supportedIfPresent(spec.at("persistentVolumeClaimRetentionPolicy", "whenDeleted"), RETENTION);
-    Values.supportedIfPresent(spec.at("persistentVolumeClaimRetentionPolicy", "whenScaled"), RETENTION);
-    Values.notNegative(spec.at("replicas"));
-    Values.notNegative(spec.at("minReadySeconds"));
-    Values.notNegative(spec.at("ordinals", "start"));
-    Templates.selector(spec, "statefulset");
-    Templates.matched(spec);
-    if (!Templates.isUsable(spec)) {
-      spec.at("selector").invalid("");
+    strategy(spec.updateStrategy());
+    Values.supportedIfPresent(spec.persistentVolumeClaimRetentionPolicy().whenDeleted(), RETENTION);
+    Values.supportedIfPresent(spec.persistentVolumeClaimRetentionPolicy().whenScaled(), RETENTION);
+    Values.notNegative(spec.replicas());
+    Values.notNegative(spec.minReadySeconds());
+    Values.notNegative(spec.ordinals().start());
+    Templates.selector(spec.selector(), "statefulset");
+    Templates.matched(spec.selector(), spec.template());
+    if (!Templates.isUsable(spec.selector())) {
+      spec.selector().invalid("");
     } else if (spec.release().atLeast(Release.V1_34)) {
       PodSpecs.template(withClaims(spec));
     } else {
       // What only a pod's own validation refuses is left to the pods, as in Kubernetes up to 1.33.
-      Metadata.template(spec.at("template"));
+      Metadata.template(spec.template());
     }
-    Templates.restartsAlways(spec.at("template"), "StatefulSet");
+    Templates.restartsAlways(spec.template(), "StatefulSet");
   }
 
   /** The template as its pods have it: each claim template is a volume, and replaces one of the same name. */
-  private static FieldValue withClaims(FieldValue spec) {
-    var template = spec.at("template");
-    if (!(template.node().deepCopy() instanceof ObjectNode copy)) {
+  private static PodTemplateSpecField withClaims(StatefulSetSpecField spec) {
+    var template = spec.template();
+    if (!template.view().isPresent()) {
       return template;
     }
+    var copy = template.view().copy();
     // The controller sets these.
-    copy.withObjectProperty("spec").remove(List.of("hostname", "subdomain"));
-    var volumes = copy.withObjectProperty("spec").putArray("volumes");
-    var names = spec.at("volumeClaimTemplates").items().stream().map(claim -> claim.at("metadata", "name").text())
-        .distinct().toList();
-    names.forEach(name ->
-        volumes.addObject().put("name", name).putObject("persistentVolumeClaim").put("claimName", name));
-    template.at("spec", "volumes").items().stream().filter(volume -> !names.contains(volume.at("name").text()))
-        .forEach(volume -> volumes.add(volume.node()));
-    return template.with(copy);
+    copy.editSpec().removeHostname().removeSubdomain();
+    var volumes = copy.editSpec().setVolumes(List.of()).volumes();
+    var names = spec.volumeClaimTemplates().stream().map(claim -> claim.metadata().name().text()).distinct().toList();
+    names.forEach(name -> volumes.add(Volume.empty().setName(name)
+        .setPersistentVolumeClaim(PersistentVolumeClaimVolumeSource.empty().setClaimName(name))));
+    template.spec().volumes().stream().filter(volume -> !names.contains(volume.name().text()))
+        .forEach(volume -> volumes.add(volume.view()));
+    return template.with(copy.json());
   }
 
-  private static void strategy(FieldValue strategy) {
-    var rolling = strategy.at("rollingUpdate");
-    switch (strategy.at("type").text()) {
+  private static void strategy(StatefulSetUpdateStrategyField strategy) {
+    var rolling = strategy.rollingUpdate();
+    switch (strategy.type().text()) {
       case "" -> strategy.required("");
       case "OnDelete" -> {
         if (rolling.present()) {
@@ -87,9 +91,9 @@ final class StatefulSets {
     }
   }
 
-  private static void rolling(FieldValue rolling) {
-    Values.notNegative(rolling.at("partition"));
-    var unavailable = rolling.at("maxUnavailable");
+  private static void rolling(RollingUpdateStatefulSetStrategyField rolling) {
+    Values.notNegative(rolling.partition());
+    var unavailable = rolling.maxUnavailable();
     if (unavailable.present()) {
       PercentOrCount.check(unavailable);
       if (PercentOrCount.isZero(unavailable)) {
@@ -99,25 +103,29 @@ final class StatefulSets {
     }
   }
 
-  static void changed(FieldValue set, FieldValue old) {
+  static void changed(StatefulSetField set, StatefulSetField old) {
     check(set);
-    if (!fixed(set.at("spec")).sameAs(fixed(old.at("spec")))) {
-      set.at("spec").forbidden("updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
+    if (!fixed(set.spec()).sameAs(fixed(old.spec()))) {
+      set.spec().forbidden("updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
           + " 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds'"
           + " are forbidden");
     }
   }
 
-  private static FieldValue fixed(FieldValue spec) {
-    return spec.node() instanceof ObjectNode fields ? spec.with(fields.deepCopy().remove(MUTABLE)) : spec;
+  private static FieldValue fixed(StatefulSetSpecField spec) {
+    return !spec.view().isPresent() ? spec : spec.with(spec.view().copy().removeReplicas().removeOrdinals()
+        .removeTemplate().removeUpdateStrategy().removeRevisionHistoryLimit()
+        .removePersistentVolumeClaimRetentionPolicy().removeMinReadySeconds().json());
   }
 
-  static void statusChanged(FieldValue set, FieldValue old) {
-    var status = set.at("status");
-    Counts.notNegative(status, "replicas", "readyReplicas", "currentReplicas", "updatedReplicas",
-        "availableReplicas", "observedGeneration");
-    Counts.withinReplicas(status, set.exact() ? "status.readyReplicas" : "readyReplicas",
-        List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"));
-    Counts.collisions(status, old.at("status"));
+  static void statusChanged(StatefulSetField set, StatefulSetField old) {
+    var status = set.status();
+    Counts.notNegative(status.replicas(), status.readyReplicas(), status.currentReplicas(), status.updatedReplicas(),
+        status.availableReplicas(), status.observedGeneration());
+    Counts.within(status.replicas(), "status.replicas",
+        status.readyReplicas(), status.currentReplicas(), status.updatedReplicas(), status.availableReplicas());
+    Counts.within(status.readyReplicas(), set.exact() ? "status.readyReplicas" : "readyReplicas",
+        status.availableReplicas());
+    Counts.collisions(status.collisionCount(), old.status().collisionCount());
   }
 }

@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.rules.workload;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobSpecField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.SuccessPolicyRuleField;
 import dev.keelson.orchestrator.value.InvalidValue;
 
 /** Validates the success policy of an indexed job. */
@@ -12,23 +14,23 @@ final class SuccessPolicies {
   private SuccessPolicies() {}
 
   /** @param job the spec of one; a policy of a job without indexes is refused elsewhere */
-  static void check(FieldValue job) {
-    if (!job.at("successPolicy").present() || !job.at("completionMode").is("Indexed")) {
+  static void check(JobSpecField job) {
+    if (!job.successPolicy().present() || !job.completionMode().is("Indexed")) {
       return;
     }
-    var rules = job.at("successPolicy", "rules");
-    long completions = job.at("completions").number();
+    var rules = job.successPolicy().rules();
+    long completions = job.completions().number();
     if (rules.blank()) {
       rules.required("at least one rules must be specified when the successPolicy is specified");
     } else if (rules.size() > RULES_MAX) {
       rules.tooMany(RULES_MAX);
     }
-    rules.items().forEach(rule -> rule(rule, completions));
+    rules.forEach(rule -> rule(rule, completions));
   }
 
-  private static void rule(FieldValue rule, long completions) {
-    var indexes = rule.at("succeededIndexes");
-    var count = rule.at("succeededCount");
+  private static void rule(SuccessPolicyRuleField rule, long completions) {
+    var indexes = rule.succeededIndexes();
+    var count = rule.succeededCount();
     if (!indexes.present() && !count.present()) {
       rule.required("at least one of succeededCount or succeededIndexes must be specified");
     }

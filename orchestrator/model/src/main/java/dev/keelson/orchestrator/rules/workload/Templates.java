@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.rules.workload;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.LabelSelectors;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateSpecField;
+import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.rules.pod.PodSpecs;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.util.List;
@@ -14,10 +16,9 @@ final class Templates {
   private Templates() {}
 
   /** @param kind as in "empty selector is invalid for deployment" */
-  static void selector(FieldValue spec, String kind) {
-    var selector = spec.at("selector");
+  static void selector(LabelSelectorField selector, String kind) {
     if (!selector.present()) {
-      if (!spec.exact() || !kind.equals("daemonset")) {
+      if (!selector.exact() || !kind.equals("daemonset")) {
         selector.required("");
       }
       return;
@@ -29,58 +30,58 @@ final class Templates {
   }
 
   /** An invalid selector is not compared, and an absent one matches nothing. */
-  static void matched(FieldValue spec) {
-    if (spec.exact() && !spec.at("selector").present()) {
-      spec.at("template", "metadata", "labels").orEmptyMap().invalid(MISMATCH);
-    } else if (isUsable(spec)) {
-      matched(spec, LabelSelector.of(spec.at("selector").node()));
+  static void matched(LabelSelectorField selector, PodTemplateSpecField template) {
+    if (selector.exact() && !selector.present()) {
+      template.metadata().labels().orEmptyMap().invalid(MISMATCH);
+    } else if (isUsable(selector)) {
+      matched(LabelSelector.of(selector.view()), template);
     }
   }
 
-  static boolean isUsable(FieldValue spec) {
-    return !spec.exact() || spec.at("selector").passes(LabelSelectors::check);
+  static boolean isUsable(LabelSelectorField selector) {
+    return !selector.exact() || LabelSelectors.isValid(selector);
   }
 
   /** Of Deployments and ReplicaSets, whose template is only checked if the selector is valid. */
-  static void replicated(FieldValue spec) {
-    selector(spec, "deployment");
-    if (isUsable(spec)) {
-      matched(spec);
-      serving(spec.at("template"), "ReplicaSet");
+  static void replicated(LabelSelectorField selector, PodTemplateSpecField template) {
+    selector(selector, "deployment");
+    if (isUsable(selector)) {
+      matched(selector, template);
+      serving(template, "ReplicaSet");
     } else {
-      spec.at("selector").invalid("invalid label selector");
+      selector.invalid("invalid label selector");
     }
   }
 
-  static void matched(FieldValue spec, LabelSelector selector) {
-    var labels = spec.at("template", "metadata", "labels");
-    if (!selector.isEverything() && !selector.matches(labels.node())) {
+  static void matched(LabelSelector selector, PodTemplateSpecField template) {
+    var labels = template.metadata().labels();
+    if (!selector.isEverything() && !selector.matches(template.view().metadata().labels())) {
       labels.orEmptyMap().invalid(MISMATCH);
     }
   }
 
   /** For pods that run without an end. */
-  static void serving(FieldValue template, String kind) {
+  static void serving(PodTemplateSpecField template, String kind) {
     PodSpecs.template(template);
     restartsAlways(template, kind);
   }
 
   /** Requires restartPolicy Always. */
-  static void restartsAlways(FieldValue template, String kind) {
-    var policy = template.at("spec", "restartPolicy");
+  static void restartsAlways(PodTemplateSpecField template, String kind) {
+    var policy = template.spec().restartPolicy();
     if (!policy.is("Always")) {
       policy.unsupported(Set.of("Always"));
     }
-    if (template.at("spec", "activeDeadlineSeconds").present()) {
-      template.at("spec", "activeDeadlineSeconds").forbidden("activeDeadlineSeconds in " + kind + " is not Supported");
+    if (template.spec().activeDeadlineSeconds().present()) {
+      template.spec().activeDeadlineSeconds().forbidden("activeDeadlineSeconds in " + kind + " is not Supported");
     }
   }
 
-  static void unknownStrategy(FieldValue strategy, List<String> types) {
+  static void unknownStrategy(FieldValue strategy, FieldValue type, List<String> types) {
     if (strategy.exact()) {
       strategy.unsupported(strategy.node(), types);
     } else {
-      strategy.at("type").unsupported(types);
+      type.unsupported(types);
     }
   }
 }

@@ -6,27 +6,34 @@ import static dev.keelson.orchestrator.rules.check.MetadataRule.STATUS_IGNORES_F
 
 import dev.keelson.orchestrator.rules.check.Change;
 import dev.keelson.orchestrator.rules.check.KindRules;
-import dev.keelson.orchestrator.rules.check.Values;
+import dev.keelson.orchestrator.rules.fields.apps.v1.ControllerRevisionField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DaemonSetField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.DeploymentField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.ReplicaSetField;
+import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.CronJobField;
+import dev.keelson.orchestrator.rules.fields.batch.v1.JobField;
+import dev.keelson.orchestrator.rules.fields.core.v1.ReplicationControllerField;
 
 /** The rules of deployments, sets and jobs. */
 public final class WorkloadRules {
-  public static final KindRules DEPLOYMENT = KindRules.of(Deployments::check)
+  public static final KindRules<?> DEPLOYMENT = KindRules.of(DeploymentField::of, Deployments::check)
       .changing(Deployments::changed).status(Deployments::statusChanged);
-  public static final KindRules REPLICA_SET = KindRules.of(Replicas::set)
+  public static final KindRules<?> REPLICA_SET = KindRules.of(ReplicaSetField::of, Replicas::set)
       .changing(Replicas::setChanged).status(Replicas::statusChanged);
-  public static final KindRules REPLICATION_CONTROLLER =
-      KindRules.of(Replicas::controller).status(Replicas::statusChanged).with(PREFIX_RECHECKED);
-  public static final KindRules STATEFUL_SET = KindRules.of(StatefulSets::created)
+  public static final KindRules<?> REPLICATION_CONTROLLER =
+      KindRules.of(ReplicationControllerField::of, Replicas::controller)
+          .status(Replicas::statusChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> STATEFUL_SET = KindRules.of(StatefulSetField::of, StatefulSets::created)
       .changing(StatefulSets::changed).status(StatefulSets::statusChanged).with(HOST_NAME);
-  public static final KindRules DAEMON_SET = KindRules.of(DaemonSets::check)
+  public static final KindRules<?> DAEMON_SET = KindRules.of(DaemonSetField::of, DaemonSets::check)
       .changing(DaemonSets::changed).status(DaemonSets::statusChanged);
-  public static final KindRules CONTROLLER_REVISION =
-      KindRules.of(DaemonSets::revision).changing(Values.unchanging("data")
-          .and((revision, _) -> Values.notNegative(revision.at("revision")))).with(PREFIX_RECHECKED);
-  public static final KindRules JOB = KindRules.of(Jobs::check)
-      .changing(Jobs::changed).status(JobStatuses::changed).with(PREFIX_RECHECKED);
-  public static final KindRules CRON_JOB =
-      KindRules.of(CronJobs::created).changing(Change.rechecked(CronJobs::check)).with(STATUS_IGNORES_FINALIZERS);
+  public static final KindRules<?> CONTROLLER_REVISION = KindRules.of(ControllerRevisionField::of, DaemonSets::revision)
+      .changing(DaemonSets::revisionChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> JOB = KindRules.of(JobField::of, Jobs::check).changing(Jobs::changed)
+      .status(JobStatuses::changed).with(PREFIX_RECHECKED);
+  public static final KindRules<?> CRON_JOB = KindRules.of(CronJobField::of, CronJobs::created)
+      .changing(Change.rechecked(CronJobs::check)).with(STATUS_IGNORES_FINALIZERS);
 
   private WorkloadRules() {}
 }

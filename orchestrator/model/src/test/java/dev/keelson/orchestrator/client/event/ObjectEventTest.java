@@ -19,9 +19,9 @@ final class ObjectEventTest {
   @Test
   void an_event_names_the_part_that_it_is_about() {
     assertEquals("spec.containers{web}",
-        started("spec.containers{web}").event(KUBELET, "").at("/involvedObject/fieldPath").asText());
+        started("spec.containers{web}").event(KUBELET, "").json().at("/involvedObject/fieldPath").asText());
     assertEquals("{\"kind\":\"Pod\",\"namespace\":\"ns\",\"name\":\"p\",\"uid\":\"u1\",\"apiVersion\":\"v1\","
-        + "\"resourceVersion\":\"7\"}", started("").event(KUBELET, "").path("involvedObject").toString());
+        + "\"resourceVersion\":\"7\"}", started("").event(KUBELET, "").json().path("involvedObject").toString());
   }
 
   @Test

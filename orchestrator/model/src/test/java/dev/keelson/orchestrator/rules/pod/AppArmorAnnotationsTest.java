@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.rules.check.FieldValue;
+import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
 import dev.keelson.orchestrator.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +14,12 @@ import org.junit.jupiter.api.Test;
 final class AppArmorAnnotationsTest {
   private final List<FieldError> errors = new ArrayList<>();
 
-  private FieldValue pod(Map<String, String> profiles) {
+  private PodField pod(Map<String, String> profiles) {
     var pod = JsonNodeFactory.instance.objectNode();
     pod.putObject("spec").putArray("containers").addObject().put("name", "c");
     profiles.forEach((name, profile) ->
         pod.withObject("/metadata/annotations").put("container.apparmor.security.beta.kubernetes.io/" + name, profile));
-    return FieldValue.of(pod, errors);
+    return PodField.of(FieldValue.of(pod, errors));
   }
 
   private List<String> details() {

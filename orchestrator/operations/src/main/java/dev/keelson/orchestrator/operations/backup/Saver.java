@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.shared.Records;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,7 +203,7 @@ public final class Saver {
     var storeId = Long.toHexString(store.clusterId());
     // Unlike the store's id, this differs between clusters at the same address, and survives a restore.
     var cluster = store.value(KUBE_SYSTEM).flatMap(value -> Records.decode(value, JsonNode.class))
-        .map(namespace -> namespace.at("/metadata/uid").asText()).filter(uid -> !uid.isEmpty()).orElse(storeId);
+        .map(namespace -> Namespace.of(namespace).uid()).filter(uid -> !uid.isEmpty()).orElse(storeId);
     for (Instant time = clock.instant().truncatedTo(ChronoUnit.SECONDS); ; time = time.plusSeconds(1)) {
       var manifest = new Manifest(
           cluster, storeId, time.toString(), store.revision(), Product.version(), server, reason, secret.tokenId());

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.operations.backup;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.client.RestClient;
@@ -8,6 +7,7 @@ import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -34,8 +34,8 @@ public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String na
   public void start(RunningMember member, ApiServer server, Closer closing) {
     var client = (RestClient) server.client(SELF);
     var events = closing.add(EventWriter.start(client, clock)).recorder(new EventSource("keelson-backup", name));
-    var node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
-    node.putObject("metadata").put("name", name).put("uid", name); // as in the events of a kubelet
+    var node = Node.TYPE.create();
+    node.editMetadata().setName(name).setUid(name); // as in the events of a kubelet
     var saver = new Saver(files, member.kv()::state, new DiskSpace(files.dataDirectory()), clock, LOG::info);
     var state = new BackupState(files.dataDirectory());
     try {

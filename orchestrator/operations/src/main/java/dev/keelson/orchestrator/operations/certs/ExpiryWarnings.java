@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.certs;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.slf4j.Logger;
@@ -37,8 +37,8 @@ public record ExpiryWarnings(
 
   void check() {
     var now = clock.instant();
-    var node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
-    node.putObject("metadata").put("name", server).put("uid", server); // kubectl finds a node's events by this uid
+    var node = Node.TYPE.create();
+    node.editMetadata().setName(server).setUid(server); // kubectl finds a node's events by this uid
     for (var each : certificates.list()) {
       each.expires().filter(end -> !each.renewsItself() && end.isBefore(now.plus(AHEAD))).ifPresent(end -> {
         var message = "Certificate " + each.file() + " of server " + server

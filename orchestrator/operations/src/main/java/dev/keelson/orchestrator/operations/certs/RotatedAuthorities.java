@@ -1,9 +1,7 @@
 package dev.keelson.orchestrator.operations.certs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.object.RootCertificates;
@@ -13,11 +11,10 @@ import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyRotation;
 import dev.keelson.orchestrator.pki.NodeRotation;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -66,14 +63,13 @@ record RotatedAuthorities(ApiClient client, Supplier<ClusterKeys> keys, String u
     tokens.replaceAuthorities();
     tokens.letNodesRead("keelson:authorities", NodeRotation.AUTHORITIES_PATH);
     var published = Selection.ofFields("metadata.name=" + RootCertificates.NAME);
-    for (var map : client.list(ResourceTypes.CONFIG_MAPS, published).items()) {
-      Fields.put(client, ResourceTypes.CONFIG_MAPS, map, "/data", Map.of("ca.crt", pem));
+    for (var map : client.list(ConfigMap.TYPE, published)) {
+      Fields.put(client, map, Map.of("ca.crt", pem));
     }
-    var encoded = Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
     for (var secret : RotatedTokenKey.tokenSecrets(client)) {
-      Fields.put(client, ResourceTypes.SECRETS, secret, "/data", Map.of("ca.crt", encoded));
+      Fields.put(client, secret, "ca.crt", pem);
     }
-    var authentication = client.find(ResourceTypes.CONFIG_MAPS, AUTHENTICATION);
+    var authentication = client.find(ConfigMap.TYPE, AUTHENTICATION);
     if (authentication.isPresent()) {
       tellAggregatedServers(authentication.get(), now, stage);
     }
@@ -81,12 +77,12 @@ record RotatedAuthorities(ApiClient client, Supplier<ClusterKeys> keys, String u
   }
 
   /** Other servers may have added CAs of the operator's, which stay. */
-  private void tellAggregatedServers(ObjectNode map, ClusterKeys now, KeyRotation.Stage stage) throws IOException {
-    var kept = Certificates.parse(map.path("data").path(PROXIES).asText(""), AUTHENTICATION.name()).stream()
+  private void tellAggregatedServers(ConfigMap map, ClusterKeys now, KeyRotation.Stage stage) throws IOException {
+    var kept = Certificates.parse(map.data().getOrZero(PROXIES), AUTHENTICATION.name()).stream()
         .filter(each -> stage != KeyRotation.Stage.NONE
             || !each.getSubjectX500Principal().getName().matches("CN=front-proxy-ca(@\\d+)?"));
     var proxies = Stream.concat(now.frontProxy().authorities().stream(), kept).distinct().toList();
-    Fields.put(client, ResourceTypes.CONFIG_MAPS, map, "/data",
+    Fields.put(client, map,
         Map.of("client-ca-file", Certificates.pem(now.clientAuthorities()), PROXIES, Certificates.pem(proxies)));
   }
 }

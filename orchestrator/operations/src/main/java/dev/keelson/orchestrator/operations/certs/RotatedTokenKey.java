@@ -1,19 +1,16 @@
 package dev.keelson.orchestrator.operations.certs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.KeyRotation;
 import dev.keelson.orchestrator.pki.NodeRotation;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.PublicKey;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** The service account key, and the Secrets that hold tokens. */
@@ -48,19 +45,19 @@ record RotatedTokenKey(ApiClient client, Supplier<ClusterKeys> keys, KeyRotation
     var old = tokenSecrets(client).stream().filter(this::hasOldToken).toList();
     if (stage == KeyRotation.Stage.NONE) {
       // The controller fills in a missing token.
-      old.forEach(secret -> Fields.put(client, ResourceTypes.SECRETS, secret, "/data", Map.of("token", "")));
+      old.forEach(secret -> Fields.put(client, secret, "token", ""));
     }
     var names = old.stream().map(ObjectKey::of).map(key -> key.namespace() + "/" + key.name()).toList();
     return old.isEmpty() ? List.of() : List.of((stage == KeyRotation.Stage.NONE ? "Replaced" : "--finish will replace")
         + " the token in " + RotationProgress.named("Secret", names) + "; copies of it then stop working.");
   }
 
-  private boolean hasOldToken(ObjectNode secret) {
-    var token = new String(Base64.getDecoder().decode(secret.at("/data/token").asText("")), StandardCharsets.UTF_8);
+  private boolean hasOldToken(Secret secret) {
+    var token = new String(secret.data().getOrZero("token"), StandardCharsets.UTF_8);
     return !token.isEmpty() && !TokenIssuer.isSignedBy(token, signing());
   }
 
-  static List<ObjectNode> tokenSecrets(ApiClient client) {
-    return client.list(ResourceTypes.SECRETS, Selection.ofFields("type=kubernetes.io/service-account-token")).items();
+  static List<Secret> tokenSecrets(ApiClient client) {
+    return client.list(Secret.TYPE, Selection.ofFields("type=kubernetes.io/service-account-token"));
   }
 }

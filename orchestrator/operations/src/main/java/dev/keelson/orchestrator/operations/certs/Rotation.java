@@ -1,15 +1,14 @@
 package dev.keelson.orchestrator.operations.certs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.operations.shared.KeyHandover;
 import dev.keelson.orchestrator.pki.KeyRotation.Stage;
 import dev.keelson.orchestrator.pki.NodeRotation;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,25 +122,20 @@ record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient cl
   private Laggards askNodes() {
     var id = key.id();
     var laggards = new Laggards(new ArrayList<>(), new ArrayList<>());
-    for (var node : client.list(ResourceTypes.NODES, Selection.ALL, Rotation::trim).items()) {
-      Fields.put(client, ResourceTypes.NODES, node, "/metadata/annotations",
-          Map.of(key.nodes().wantedAnnotation(), id));
+    for (var node : client.list(Node.TYPE, Selection.ALL, Rotation::trim)) {
+      Fields.annotate(client, node, key.nodes().wantedAnnotation(), id);
       var used = key.nodes().used(node);
       if (!used.equals(id)) {
-        (isReady(node) && !used.equals(NodeRotation.UNMANAGED) ? laggards.expected() : laggards.absent())
-            .add(Metadata.name(node));
+        boolean isReady = node.status().isTrue("Ready");
+        (isReady && !used.equals(NodeRotation.UNMANAGED) ? laggards.expected() : laggards.absent())
+            .add(node.name());
       }
     }
     return laggards;
   }
 
-  private static void trim(ObjectNode node) {
-    node.withObjectProperty("status").retain("conditions");
-    Metadata.of(node).remove("managedFields");
-  }
-
-  private static boolean isReady(ObjectNode node) {
-    return node.at("/status/conditions").valueStream()
-        .anyMatch(each -> each.path("type").asText().equals("Ready") && each.path("status").asText().equals("True"));
+  private static void trim(Node node) {
+    node.editStatus().tree().retain(NodeStatus.CONDITIONS_FIELD);
+    node.editMetadata().removeManagedFields();
   }
 }

@@ -1,26 +1,27 @@
 package dev.keelson.orchestrator.operations.diagnosis;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.InformerPool;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.operations.diagnosis.service.PacketPath;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.scheduler.LiveExplainer;
 import dev.keelson.orchestrator.scheduler.explain.Explanation;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.value.ClusterNetwork;
 import dev.keelson.orchestrator.value.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -62,23 +63,21 @@ public final class WhyRoutes {
 
   private Explanation pod(ApiCall call) throws InterruptedException {
     var client = server.client(call.user());
-    var pod = slots.run(() -> client.get(ResourceTypes.PODS, key(call, "namespace", "name")));
-    if (!pod.path("spec").path("nodeName").asText("").isEmpty() || Metadata.isDeleting(pod) || PodPhase.isEnded(pod)) {
+    var pod = slots.run(() -> client.get(Pod.TYPE, key(call, "namespace", "name")));
+    if (!pod.spec().nodeName().isEmpty() || pod.isDeleting() || PodPhases.isEnded(pod)) {
       return slots.run(() -> PodProgress.explain(pod, events(call.user(), client, pod)));
     }
     // Holds no slot: the explainer reads from informers, and has its own queue.
-    return explainer.explain(pod,
-        mayList(call.user(), ResourceTypes.NODES, "") && mayList(call.user(), ResourceTypes.PODS, ""));
+    return explainer.explain(pod, mayList(call.user(), Node.TYPE, "") && mayList(call.user(), Pod.TYPE, ""));
   }
 
-  private List<ObjectNode> events(User user, ApiClient client, ObjectNode pod) {
-    var namespace = Metadata.namespace(pod);
-    var selection = new Selection(namespace, "", "involvedObject.uid=" + Metadata.uid(pod));
-    return mayList(user, ResourceTypes.EVENTS, namespace)
-        ? client.list(ResourceTypes.EVENTS, selection).items() : List.of();
+  private List<Event> events(User user, ApiClient client, Pod pod) {
+    var namespace = pod.namespace();
+    var selection = new Selection(namespace, "", "involvedObject.uid=" + pod.uid());
+    return mayList(user, Event.TYPE, namespace) ? client.list(Event.TYPE, selection) : List.of();
   }
 
-  private boolean mayList(User user, ResourceType type, String namespace) {
+  private boolean mayList(User user, ObjectType<?> type, String namespace) {
     return server.access().allows(Attributes.ofResource(user, "list", type.group(), type.plural(), namespace, ""));
   }
 
@@ -88,9 +87,9 @@ public final class WhyRoutes {
 
   private ServiceFacts facts(ApiCall call) {
     var client = server.client(call.user());
-    var service = client.get(ResourceTypes.SERVICES, key(call, "namespace", "name"));
+    var service = client.get(Service.TYPE, key(call, "namespace", "name"));
     var source = Optional.of(call).filter(_ -> !call.query().text("from").isEmpty())
-        .map(_ -> client.get(ResourceTypes.PODS,
+        .map(_ -> client.get(Pod.TYPE,
             key(call, call.query().text("fromNamespace").isEmpty() ? "namespace" : "fromNamespace", "from")));
     return ServiceFacts.read(client, service, source);
   }

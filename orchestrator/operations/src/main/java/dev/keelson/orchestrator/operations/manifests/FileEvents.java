@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.client.apply.Inventories;
 import dev.keelson.orchestrator.client.apply.ObjectId;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -57,8 +57,9 @@ record FileEvents(EventRecorder recorder) {
     } else {
       LOG.info("Manifests: {}", text);
     }
-    var about = JsonNodeFactory.instance.objectNode().put("apiVersion", "keelson.dev/v1").put("kind", "Manifest");
-    Metadata.of(about).put("namespace", Inventories.NAMESPACE).put("name", Copy.label(path));
+    var about = ApiObject.of(
+        JsonNodeFactory.instance.objectNode().put("apiVersion", "keelson.dev/v1").put("kind", "Manifest"));
+    about.editMetadata().setNamespace(Inventories.NAMESPACE).setName(Copy.label(path));
     recorder.record(about, type, reason, text);
   }
 }

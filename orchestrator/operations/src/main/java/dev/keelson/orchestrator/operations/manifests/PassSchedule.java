@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.operations.manifests;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Causes;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
-import dev.keelson.orchestrator.client.informer.Informer;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.value.Backoff;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ final class PassSchedule implements AutoCloseable {
 
   private final ManifestServer server;
   private final EventWriter events;
-  private final Informer inventories;
+  private final TypedInformer<Secret> inventories;
   private final Reconciler reconciler;
   private final AtomicBoolean isDue = new AtomicBoolean(true);
   private DirectoryScan previous;
@@ -37,8 +37,8 @@ final class PassSchedule implements AutoCloseable {
     this.events = EventWriter.start(client, server.clock());
     this.reconciler = new Reconciler(client, new Copy.Holder(server.name(), server.member(), token), server.members(),
         new FileEvents(events.recorder(new EventSource("manifests", server.name()))), server.clock());
-    this.inventories = Informer.start(client, ResourceTypes.SECRETS, Reconciler.inventories(client).selection(),
-        server.random(), secret -> secret.remove("data"));
+    this.inventories = TypedInformer.start(client, Secret.TYPE, Reconciler.inventories(client).selection(),
+        server.random(), Secret::removeData);
     var _ = inventories.listen((_, _) -> isDue.set(true));
   }
 

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.operations.shared.Records;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public record RestoredCluster(Path dataDirectory) {
   public boolean hasNode(String name, String uid) throws IOException {
     return new Successor(dataDirectory).get("/registry/minions/" + name)
         .flatMap(value -> Records.decode(value, JsonNode.class))
-        .filter(node -> node.at("/metadata/uid").asText().equals(uid)).isPresent();
+        .filter(node -> Node.of(node).uid().equals(uid)).isPresent();
   }
 
   /** The values of the flags that servers inherit from the state. */

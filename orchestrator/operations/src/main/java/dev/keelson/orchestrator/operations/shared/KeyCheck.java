@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.KeyFingerprints;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
   /** Without this, a foreign server that is the first of this version in a cluster would lock the others out. */
   private static Optional<KeyFingerprints> published(ObjectStore store) {
     var pem = store.get(AUTHENTICATION).object().flatMap(stored -> Records.decode(stored.value(), JsonNode.class))
-        .map(map -> map.path("data").path("client-ca-file").asText("")).orElse("");
+        .map(map -> ConfigMap.of(map).data().getOrZero("client-ca-file")).orElse("");
     try {
       return Optional.of(
           new KeyFingerprints(KeyFingerprints.of(Certificates.parse(pem, AUTHENTICATION)), List.of(), List.of()));

@@ -1,11 +1,12 @@
 package dev.keelson.orchestrator.operations.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeAddress;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,26 +68,25 @@ public final class Report {
     }
   }
 
-  public void nodes(Iterable<? extends JsonNode> nodes) {
+  public void nodes(Iterable<Node> nodes) {
     var notReady = new ArrayList<String>();
     var strained = new ArrayList<String>();
     var withoutNetwork = new ArrayList<String>();
     for (var node : nodes) {
-      var name = Metadata.name(node);
-      var conditions = node.at("/status/conditions").valueStream()
-          .filter(condition -> condition.path("status").asText().equals("True"))
-          .map(condition -> condition.path("type").asText()).toList();
+      var name = node.name();
+      var conditions = node.status().conditions().stream().filter(NodeCondition::isTrue).map(NodeCondition::type)
+          .toList();
       boolean ready = conditions.contains("Ready");
       var pressures = conditions.stream().filter(type -> type.endsWith("Pressure")).toList();
       var words = new ArrayList<>(List.of(ready ? "Ready" : "NotReady"));
       words.addAll(pressures);
-      if (node.at("/spec/unschedulable").asBoolean()) {
+      if (node.spec().unschedulable()) {
         words.add("SchedulingDisabled");
       }
       list("nodes").addObject().put("name", name).put("ready", ready).put("status", String.join(",", words))
-          .put("address", node.at("/status/addresses/0/address").asText())
-          .put("version", node.at("/status/nodeInfo/kubeletVersion").asText())
-          .put("release", VersionFindings.ofAgent(node.at("/status/nodeInfo")).orElse(null));
+          .put("address", node.status().addresses().stream().map(NodeAddress::address).findFirst().orElse(""))
+          .put("version", node.status().nodeInfo().kubeletVersion())
+          .put("release", VersionFindings.ofAgent(node.status().nodeInfo()).orElse(null));
       if (!ready) {
         (ClusterNetwork.awaitsPlugin(node) ? withoutNetwork : notReady).add(name);
       } else if (!pressures.isEmpty()) {

@@ -2,7 +2,8 @@ package dev.keelson.orchestrator.operations.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.value.KubeletNodes;
+import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,8 +18,8 @@ public final class VersionFindings implements Topic {
   private static final Pattern AGENT = Pattern.compile(".*\\+keelson\\.(.+)");
 
   /** The release of a node's agent; empty for hollow nodes and for other kubelets. */
-  static Optional<String> ofAgent(JsonNode nodeInfo) {
-    var agent = AGENT.matcher(nodeInfo.path("kubeletVersion").asText());
+  static Optional<String> ofAgent(NodeSystemInfo nodeInfo) {
+    var agent = AGENT.matcher(nodeInfo.kubeletVersion());
     return agent.matches() ? Optional.of(agent.group(1))
         : Optional.of(EARLIER).filter(_ -> KubeletNodes.isEarlierAgent(nodeInfo));
   }

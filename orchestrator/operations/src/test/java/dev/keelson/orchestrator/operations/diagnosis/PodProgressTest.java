@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.operations.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,7 @@ final class PodProgressTest {
         {metadata: {name: p, namespace: n}, status: {%s},
          spec: {nodeName: n1, initContainers: [{name: side, restartPolicy: Always}, {name: setup}]}}
         """.formatted(status));
-    var explanation = PodProgress.explain(pod, Stream.of(events).map(Yaml::object).toList());
+    var explanation = PodProgress.explain(Pod.of(pod), Stream.of(events).map(Yaml::object).map(Event::of).toList());
     return explanation.state() + " " + explanation.headline() + ": " + String.join(" ", explanation.details());
   }
 

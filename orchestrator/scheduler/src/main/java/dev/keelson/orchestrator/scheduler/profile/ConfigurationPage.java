@@ -1,10 +1,11 @@
 package dev.keelson.orchestrator.scheduler.profile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerProfile;
+import dev.keelson.orchestrator.types.kubescheduler.v1.PluginConfig;
 import java.util.LinkedHashSet;
 import java.util.Map;
 
@@ -18,12 +19,14 @@ public final class ConfigurationPage {
    * @param file that it was read from
    * @param election the settings of the leader election
    */
-  public static ObjectNode of(JsonNode file, SchedulerConfiguration configuration, ObjectNode election) {
+  public static ObjectNode of(
+      KubeSchedulerConfiguration file, SchedulerConfiguration configuration, ObjectNode election) {
+    var converted = KubeSchedulerConfiguration.of(Coercion.of(file));
     var page = JsonNodeFactory.instance.objectNode();
     var shown = page.putObject("componentconfig");
     shown.set("LeaderElection", election);
     shown.putObject("ClientConnection").put("Kubeconfig", configuration.kubeconfig().orElse(""));
-    shown.put("PercentageOfNodesToScore", file.path("percentageOfNodesToScore").asInt(0))
+    shown.put("PercentageOfNodesToScore", converted.percentageOfNodesToScore().orElse(0))
         .put("PodInitialBackoffSeconds", configuration.backoffMin().toSeconds())
         .put("PodMaxBackoffSeconds", configuration.backoffMax().toSeconds());
     var profiles = shown.putArray("Profiles");
@@ -31,23 +34,24 @@ public final class ConfigurationPage {
     return page;
   }
 
-  private static JsonNode profile(JsonNode file, String name) {
-    return file.path("profiles").valueStream()
-        .filter(profile -> profile.path("schedulerName").asText(SchedulerConfiguration.USUAL_NAME).equals(name))
-        .findFirst().orElse(MissingNode.getInstance());
+  private static KubeSchedulerProfile profile(KubeSchedulerConfiguration file, String name) {
+    return file.profiles().json().valueStream().map(KubeSchedulerProfile::of)
+        .filter(profile -> profile.schedulerName().orElse(SchedulerConfiguration.USUAL_NAME).equals(name))
+        .findFirst().orElse(KubeSchedulerProfile.ABSENT);
   }
 
-  private static void describe(ObjectNode shown, String name, JsonNode profile) {
-    shown.put("SchedulerName", name).set("PercentageOfNodesToScore", profile.get("percentageOfNodesToScore"));
+  /** Repeats the percentage and the arguments as they were written. */
+  private static void describe(ObjectNode shown, String name, KubeSchedulerProfile profile) {
+    shown.put("SchedulerName", name).set("PercentageOfNodesToScore", profile.json().get("percentageOfNodesToScore"));
     var plugins = shown.putObject("Plugins");
     var points = new LinkedHashSet<String>();
     points.add("multiPoint");
-    profile.path("plugins").fieldNames().forEachRemaining(points::add);
+    profile.plugins().json().fieldNames().forEachRemaining(points::add);
     points.forEach(point -> list(plugins.putObject(capital(point)).putArray("Enabled"),
-        ProfileReader.plugins(profile, point)));
+        ProfileReader.plugins(KubeSchedulerProfile.of(Coercion.of(profile)), point)));
     var arguments = shown.putArray("PluginConfig");
-    profile.path("pluginConfig").forEach(each ->
-        arguments.addObject().put("Name", each.path("name").asText()).set("Args", each.path("args")));
+    profile.pluginConfig().json().valueStream().map(PluginConfig::of).forEach(each ->
+        arguments.addObject().put("Name", each.name()).set("Args", each.args()));
   }
 
   private static void list(ArrayNode enabled, Map<Plugin, Integer> weights) {

@@ -11,9 +11,17 @@ import dev.keelson.orchestrator.scheduler.plugin.resource.WeightedResource;
 import dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity;
 import dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread;
 import dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding;
-import dev.keelson.orchestrator.scheduler.snapshot.SpreadRule;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeAffinityTerms;
 import dev.keelson.orchestrator.scheduler.snapshot.read.ConstraintReader;
+import dev.keelson.orchestrator.types.kubescheduler.v1.DynamicResourcesArgs;
+import dev.keelson.orchestrator.types.kubescheduler.v1.InterPodAffinityArgs;
+import dev.keelson.orchestrator.types.kubescheduler.v1.NodeAffinityArgs;
+import dev.keelson.orchestrator.types.kubescheduler.v1.NodeResourcesBalancedAllocationArgs;
+import dev.keelson.orchestrator.types.kubescheduler.v1.NodeResourcesFitArgs;
+import dev.keelson.orchestrator.types.kubescheduler.v1.PluginConfig;
+import dev.keelson.orchestrator.types.kubescheduler.v1.PodTopologySpreadArgs;
+import dev.keelson.orchestrator.types.kubescheduler.v1.ResourceSpec;
+import dev.keelson.orchestrator.types.kubescheduler.v1.ScoringStrategy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The arguments of plugins from a profile's {@code pluginConfig}, with kube-scheduler's defaults. */
 final class PluginArguments {
@@ -31,47 +38,41 @@ final class PluginArguments {
     this.byPlugin = byPlugin;
   }
 
-  static PluginArguments of(JsonNode pluginConfig) {
+  static PluginArguments of(List<PluginConfig> pluginConfig) {
     var byPlugin = new HashMap<String, JsonNode>();
-    pluginConfig.forEach(each -> byPlugin.put(each.path("name").asText(""), each.path("args")));
+    pluginConfig.forEach(each -> byPlugin.put(each.name(), each.args()));
     return new PluginArguments(byPlugin);
   }
 
-  private JsonNode of(String plugin) {
+  private JsonNode args(String plugin) {
     return byPlugin.getOrDefault(plugin, MissingNode.getInstance());
   }
 
   NodeResourcesFit fit() {
-    var arguments = of("NodeResourcesFit");
-    return new NodeResourcesFit(ignored(arguments), score(arguments.path("scoringStrategy")));
+    var arguments = NodeResourcesFitArgs.of(args("NodeResourcesFit"));
+    var ignored = new HashSet<>(arguments.ignoredResources());
+    ignored.addAll(arguments.ignoredResourceGroups());
+    return new NodeResourcesFit(ignored, score(arguments.scoringStrategy()));
   }
 
-  private static Set<String> ignored(JsonNode arguments) {
-    var ignored = new HashSet<String>();
-    arguments.path("ignoredResources").forEach(each -> ignored.add(each.asText()));
-    arguments.path("ignoredResourceGroups").forEach(each -> ignored.add(each.asText()));
-    return ignored;
-  }
-
-  private static FitScore score(JsonNode strategy) {
-    var resources = resources(strategy);
-    return switch (strategy.path("type").asText("LeastAllocated")) {
+  private static FitScore score(ScoringStrategy strategy) {
+    var resources = resources(strategy.resources());
+    return switch (strategy.hasType() ? strategy.type() : "LeastAllocated") {
       case "LeastAllocated" -> new FitScore.LeastAllocated(resources);
       case "MostAllocated" -> new FitScore.MostAllocated(resources);
       case "RequestedToCapacityRatio" -> new RequestedToCapacityRatio(resources, shape(strategy));
-      default -> throw new BadConfiguration("scoringStrategy.type", "Unsupported value: \""
-          + strategy.path("type").asText() + "\"");
+      default -> throw new BadConfiguration("scoringStrategy.type", "Unsupported value: \"" + strategy.type() + "\"");
     };
   }
 
-  private static List<RequestedToCapacityRatio.Point> shape(JsonNode strategy) {
+  private static List<RequestedToCapacityRatio.Point> shape(ScoringStrategy strategy) {
     var points = new ArrayList<RequestedToCapacityRatio.Point>();
-    for (var point : strategy.path("requestedToCapacityRatio").path("shape")) {
-      var utilization = point.path("utilization").asLong();
+    for (var point : strategy.requestedToCapacityRatio().shape()) {
+      var utilization = point.utilization();
       if (!points.isEmpty() && points.getLast().utilizationPercent() >= utilization) {
         throw new BadConfiguration("shape", "utilization values must be sorted in increasing order");
       }
-      points.add(new RequestedToCapacityRatio.Point(utilization, point.path("score").asLong()));
+      points.add(new RequestedToCapacityRatio.Point(utilization, point.score()));
     }
     if (points.isEmpty()) {
       throw new BadConfiguration("shape", "at least one point must be specified");
@@ -79,34 +80,27 @@ final class PluginArguments {
     return List.copyOf(points);
   }
 
-  private static List<WeightedResource> resources(JsonNode holder) {
-    var resources = new ArrayList<WeightedResource>();
-    holder.path("resources").forEach(each ->
-        resources.add(new WeightedResource(each.path("name").asText(""), Math.max(1, each.path("weight").asInt(1)))));
-    return resources.isEmpty() ? WeightedResource.USUAL : List.copyOf(resources);
+  private static List<WeightedResource> resources(List<ResourceSpec> specs) {
+    return specs.isEmpty() ? WeightedResource.USUAL
+        : specs.stream().map(each -> new WeightedResource(each.name(), Math.max(1, (int) each.weight()))).toList();
   }
 
   List<WeightedResource> balanced() {
-    return resources(of("NodeResourcesBalancedAllocation"));
+    return resources(NodeResourcesBalancedAllocationArgs.of(args("NodeResourcesBalancedAllocation")).resources());
   }
 
   PodTopologySpread spread() {
-    var arguments = of("PodTopologySpread");
-    if (!arguments.path("defaultingType").asText("System").equals("List")) {
+    var arguments = PodTopologySpreadArgs.of(args("PodTopologySpread"));
+    if (!arguments.defaultingType().equals("List")) {
       return new PodTopologySpread(PodTopologySpread.SYSTEM_DEFAULTS, true);
     }
-    var rules = new ArrayList<SpreadRule>();
-    for (var rule : arguments.path("defaultConstraints")) {
-      rules.add(new SpreadRule(rule.path("topologyKey").asText(""), rule.path("maxSkew").asInt(1),
-          rule.path("whenUnsatisfiable").asText("").equals("DoNotSchedule"), Optional.empty(),
-          rule.path("minDomains").asInt(1), !rule.path("nodeAffinityPolicy").asText().equals("Ignore"),
-          rule.path("nodeTaintsPolicy").asText().equals("Honor")));
-    }
-    return new PodTopologySpread(rules, false);
+    var rules = arguments.defaultConstraints().stream().map(rule -> ConstraintReader.spread(rule, Optional.empty()));
+    return new PodTopologySpread(rules.toList(), false);
   }
 
   VolumeBinding volumeBinding() {
-    var seconds = of("VolumeBinding").path("bindTimeoutSeconds");
+    // Not through its view, because the error quotes a value of any type.
+    var seconds = args("VolumeBinding").path("bindTimeoutSeconds");
     if (seconds.isMissingNode() || seconds.isNull()) {
       return new VolumeBinding(VolumeBinding.USUAL_TIMEOUT);
     }
@@ -118,12 +112,15 @@ final class PluginArguments {
   }
 
   DynamicResources devices() {
-    return new DynamicResources(duration("filterTimeout", "10s", Duration.ZERO, "must be zero or positive"),
-        duration("bindingTimeout", "10m", Duration.ofSeconds(1), "must be at least 1 second"));
+    var arguments = DynamicResourcesArgs.of(args("DynamicResources"));
+    return new DynamicResources(
+        duration("filterTimeout", arguments.filterTimeout(), "10s", Duration.ZERO, "must be zero or positive"),
+        duration("bindingTimeout", arguments.bindingTimeout(), "10m", Duration.ofSeconds(1),
+            "must be at least 1 second"));
   }
 
-  private Duration duration(String field, String usual, Duration least, String rule) {
-    var text = of("DynamicResources").path(field).asText(usual);
+  private static Duration duration(String field, Optional<String> given, String usual, Duration least, String rule) {
+    var text = given.orElse(usual);
     var invalid = "Invalid value: \"" + text + "\": ";
     var duration = GoDuration.find(text)
         .orElseThrow(() -> new BadConfiguration(field, invalid + "must be a duration such as " + usual));
@@ -134,14 +131,15 @@ final class PluginArguments {
   }
 
   NodeAffinityTerms addedAffinity() {
-    return ConstraintReader.nodeAffinity(of("NodeAffinity").path("addedAffinity"));
+    return ConstraintReader.nodeAffinity(NodeAffinityArgs.of(args("NodeAffinity")).addedAffinity());
   }
 
   int hardPodAffinityWeight() {
-    return of("InterPodAffinity").path("hardPodAffinityWeight").asInt(InterPodAffinity.HARD_WEIGHT);
+    return InterPodAffinityArgs.of(args("InterPodAffinity")).hardPodAffinityWeight()
+        .orElse(InterPodAffinity.HARD_WEIGHT);
   }
 
   boolean heedsPreferencesOfOthers() {
-    return !of("InterPodAffinity").path("ignorePreferredTermsOfExistingPods").asBoolean(false);
+    return !InterPodAffinityArgs.of(args("InterPodAffinity")).ignorePreferredTermsOfExistingPods();
   }
 }

@@ -1,9 +1,11 @@
 package dev.keelson.orchestrator.scheduler.profile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
 import dev.keelson.orchestrator.scheduler.plugin.Profile.WeightedScore;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerProfile;
+import dev.keelson.orchestrator.types.kubescheduler.v1.PluginSet;
+import dev.keelson.orchestrator.types.kubescheduler.v1.Plugins;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,61 +17,60 @@ import java.util.TreeMap;
 final class ProfileReader {
   private static final String EVERYONE = "*";
 
-  private final JsonNode profile;
+  private final KubeSchedulerProfile profile;
   private final PluginArguments arguments;
 
-  private ProfileReader(JsonNode profile) {
+  private ProfileReader(KubeSchedulerProfile profile) {
     this.profile = profile;
-    this.arguments = PluginArguments.of(profile.path("pluginConfig"));
+    this.arguments = PluginArguments.of(profile.pluginConfig());
   }
 
   /** For pods of {@code schedulerName}; {@code nodesPercent} unless the profile has its own. */
-  static Profile read(JsonNode profile, String schedulerName, int nodesPercent) {
+  static Profile read(KubeSchedulerProfile profile, String schedulerName, int nodesPercent) {
     return new ProfileReader(profile).read(schedulerName, nodesPercent);
   }
 
   private Profile read(String schedulerName, int nodesPercent) {
     var filters = new ArrayList<Filter>();
-    at("filter").keySet().forEach(plugin ->
+    at(Plugins.FILTER_FIELD).keySet().forEach(plugin ->
         plugin.filter().ifPresent(filter -> filters.add(filter.apply(arguments))));
     var scores = new ArrayList<WeightedScore>();
-    at("score").forEach((plugin, weight) ->
+    at(Plugins.SCORE_FIELD).forEach((plugin, weight) ->
         plugin.score().ifPresent(score -> scores.add(new WeightedScore(score.apply(arguments), weight))));
-    var preempts = at("postFilter").containsKey(Plugin.DEFAULT_PREEMPTION);
+    var preempts = at(Plugins.POST_FILTER_FIELD).containsKey(Plugin.DEFAULT_PREEMPTION);
     return new Profile(schedulerName, filters, scores,
-        profile.path("percentageOfNodesToScore").asInt(nodesPercent), preempts);
+        profile.percentageOfNodesToScore().orElse(nodesPercent), preempts);
   }
 
   /** The weights of the plugins that a profile has on at an extension point. */
-  static Map<Plugin, Integer> plugins(JsonNode profile, String point) {
+  static Map<Plugin, Integer> plugins(KubeSchedulerProfile profile, String point) {
     return new ProfileReader(profile).at(point);
   }
 
   private Map<Plugin, Integer> at(String point) {
     var on = new TreeMap<Plugin, Integer>(Plugin.ORDER);
     Plugin.ALL.forEach(plugin -> on.put(plugin, plugin.weight()));
-    change(on, "multiPoint");
+    change(on, Plugins.MULTI_POINT_FIELD);
     change(on, point);
     return on;
   }
 
   private void change(Map<Plugin, Integer> on, String point) {
-    var configured = profile.path("plugins").path(point);
-    for (var each : configured.path("disabled")) {
-      if (each.path("name").asText("").equals(EVERYONE)) {
+    var configured = PluginSet.of(profile.plugins().json().path(point));
+    for (var each : configured.disabled()) {
+      if (each.name().equals(EVERYONE)) {
         on.clear();
       } else {
-        on.remove(plugin(each, point));
+        on.remove(plugin(each.name(), point));
       }
     }
-    for (var each : configured.path("enabled")) {
-      var plugin = plugin(each, point);
-      on.put(plugin, each.path("weight").asInt(Math.max(1, plugin.weight())));
+    for (var each : configured.enabled()) {
+      var plugin = plugin(each.name(), point);
+      on.put(plugin, each.weight().orElse(Math.max(1, plugin.weight())));
     }
   }
 
-  private static Plugin plugin(JsonNode configured, String point) {
-    var name = configured.path("name").asText("");
+  private static Plugin plugin(String name, String point) {
     return Plugin.of(name)
         .orElseThrow(() -> new BadConfiguration("plugins." + point, "plugin \"" + name + "\" does not exist"));
   }

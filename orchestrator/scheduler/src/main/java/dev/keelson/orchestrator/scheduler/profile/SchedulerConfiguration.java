@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.scheduler.profile;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerProfile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +25,8 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
   private static final int BACKOFF_MAX_SECONDS = 10;
 
   /** Instead of a file. */
-  public static final JsonNode USUAL =
-      JsonNodeFactory.instance.objectNode().put("apiVersion", GROUP + "v1").put("kind", KIND);
+  public static final KubeSchedulerConfiguration USUAL =
+      KubeSchedulerConfiguration.empty().setApiVersion(GROUP + "v1").setKind(KIND);
 
   /** What holds without a file. */
   public static SchedulerConfiguration usual() {
@@ -34,46 +34,45 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
   }
 
   /** What a file asks for in vain. Earlier releases accepted these fields, so they are no errors. */
-  public static List<String> warnings(JsonNode file) {
-    return IgnoredSettings.of(file);
+  public static List<String> warnings(KubeSchedulerConfiguration file) {
+    return IgnoredSettings.of(file.json());
   }
 
   /** Throws {@link BadConfiguration}. */
-  public static SchedulerConfiguration read(JsonNode file) {
-    if (!file.path("kind").asText("").equals(KIND) || !file.path("apiVersion").asText("").startsWith(GROUP)) {
+  public static SchedulerConfiguration read(KubeSchedulerConfiguration written) {
+    var file = KubeSchedulerConfiguration.of(Coercion.of(written));
+    if (!file.kind().equals(KIND) || !file.apiVersion().startsWith(GROUP)) {
       throw new BadConfiguration("kind", "must be " + KIND + " of " + GROUP + "v1");
     }
-    var min = seconds(file, "podInitialBackoffSeconds", BACKOFF_MIN_SECONDS);
-    var max = seconds(file, "podMaxBackoffSeconds", BACKOFF_MAX_SECONDS);
+    var min = seconds("podInitialBackoffSeconds", file.podInitialBackoffSeconds().orElse(BACKOFF_MIN_SECONDS));
+    var max = seconds("podMaxBackoffSeconds", file.podMaxBackoffSeconds().orElse(BACKOFF_MAX_SECONDS));
     if (max.compareTo(min) < 0) {
       throw new BadConfiguration("podMaxBackoffSeconds", "must be greater than or equal to podInitialBackoffSeconds");
     }
-    var kubeconfig = file.path("clientConnection").path("kubeconfig").asText("");
-    return new SchedulerConfiguration(profiles(file), min, max,
-        file.path("leaderElection").path("leaderElect").asBoolean(true),
+    var kubeconfig = file.clientConnection().kubeconfig();
+    return new SchedulerConfiguration(profiles(file), min, max, file.leaderElection().leaderElect().orElse(true),
         kubeconfig.isEmpty() ? Optional.empty() : Optional.of(kubeconfig));
   }
 
-  private static SequencedMap<String, Profile> profiles(JsonNode file) {
-    var percent = file.path("percentageOfNodesToScore").asInt(0);
+  private static SequencedMap<String, Profile> profiles(KubeSchedulerConfiguration file) {
+    var percent = file.percentageOfNodesToScore().orElse(0);
     if (percent < 0 || percent > 100) {
       throw new BadConfiguration("percentageOfNodesToScore", "not in valid range [0-100]");
     }
     var profiles = new LinkedHashMap<String, Profile>();
-    for (var each : file.path("profiles")) {
-      var name = each.path("schedulerName").asText(USUAL_NAME);
+    for (var each : file.profiles()) {
+      var name = each.schedulerName().orElse(USUAL_NAME);
       if (profiles.put(name, ProfileReader.read(each, name, percent)) != null) {
         throw new BadConfiguration("profiles", "duplicate value: \"" + name + "\"");
       }
     }
     if (profiles.isEmpty()) {
-      profiles.put(USUAL_NAME, ProfileReader.read(JsonNodeFactory.instance.objectNode(), USUAL_NAME, percent));
+      profiles.put(USUAL_NAME, ProfileReader.read(KubeSchedulerProfile.ABSENT, USUAL_NAME, percent));
     }
     return profiles;
   }
 
-  private static Duration seconds(JsonNode file, String field, int usual) {
-    var seconds = file.path(field).asLong(usual);
+  private static Duration seconds(String field, long seconds) {
     if (seconds < 1) {
       throw new BadConfiguration(field, "must be greater than 0");
     }

@@ -24,6 +24,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
 import dev.keelson.orchestrator.status.Remedy;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +152,7 @@ final class ExplainerTest {
   void five_thousand_nodes_give_a_small_response() {
     var like = node("n", "").facts();
     var nodes = IntStream.range(0, 5_000).mapToObj(i -> NodeInfo.empty(new NodeFacts("n" + i, Map.of(),
-        i < 4_000 ? List.of() : List.of(new Taint("k" + i, "", Taint.Effect.NO_SCHEDULE)), false, like.allocatable(),
+        i < 4_000 ? List.of() : List.of(new Taint("k" + i, "", TaintEffect.NO_SCHEDULE)), false, like.allocatable(),
         like.podsMax(), Map.of(), Set.of()))).toList();
     var explanation = Explainer.inFull(pod("p", "cpu: 5", ""), Given.snapshot(nodes, ClusterObjects.NOTHING), USUAL);
     var groups = explanation.matrix().groups();

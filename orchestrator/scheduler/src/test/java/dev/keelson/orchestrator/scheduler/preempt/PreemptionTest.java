@@ -6,7 +6,6 @@ import static dev.keelson.orchestrator.scheduler.Given.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.scheduler.Given;
 import dev.keelson.orchestrator.scheduler.place.Placement;
 import dev.keelson.orchestrator.scheduler.place.RandomChoice;
@@ -17,6 +16,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -120,7 +120,6 @@ final class PreemptionTest {
   }
 
   private static DisruptionBudget budget(String app, int allowed) {
-    var labels = JsonNodeFactory.instance.objectNode().put("app", app);
-    return new DisruptionBudget("default", LabelSelector.ofLabels(labels), allowed, Set.of());
+    return new DisruptionBudget("default", LabelSelector.ofLabels(Map.of("app", app)), allowed, Set.of());
   }
 }

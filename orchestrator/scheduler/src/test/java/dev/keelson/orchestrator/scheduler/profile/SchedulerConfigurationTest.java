@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.Profile;
 import dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,12 @@ import org.junit.jupiter.api.Test;
 final class SchedulerConfigurationTest {
   private static final String HEAD = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
 
+  private static KubeSchedulerConfiguration file(String yaml) {
+    return KubeSchedulerConfiguration.of(Yaml.node(HEAD + yaml));
+  }
+
   private static SchedulerConfiguration read(String yaml) {
-    return SchedulerConfiguration.read(Yaml.node(HEAD + yaml));
+    return SchedulerConfiguration.read(file(yaml));
   }
 
   private static List<String> filters(Profile profile) {
@@ -92,6 +97,18 @@ final class SchedulerConfigurationTest {
   }
 
   @Test
+  void values_of_the_wrong_type_are_converted_and_checked() {
+    assertRefused("percentageOfNodesToScore: not in valid range [0-100]", "percentageOfNodesToScore: '101'");
+    assertRefused("plugins.score: plugin \"\" does not exist",
+        "profiles: [{plugins: {score: {enabled: {name: ImageLocality}}}}]");
+    assertRefused("bindTimeoutSeconds: Invalid value: \"5\": must be a number of seconds from 0 to 2147483647",
+        "profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: '5'}}]}]");
+    assertEquals(Duration.ofSeconds(30), read("podMaxBackoffSeconds: '30'").backoffMax());
+    assertEquals(Duration.ofSeconds(10), read("podMaxBackoffSeconds: soon").backoffMax());
+    assertTrue(read("leaderElection: {leaderElect: perhaps}").leaderElect());
+  }
+
+  @Test
   void the_timeouts_for_devices_are_read_and_checked() {
     var arguments = "profiles: [{pluginConfig: [{name: DynamicResources, args: {%s}}]}]";
     var profile = read(arguments.formatted("filterTimeout: 0s, bindingTimeout: 1m")).profiles()
@@ -112,12 +129,12 @@ final class SchedulerConfigurationTest {
     assertTrue(read(shape).profiles().containsKey("default-scheduler"));
     assertEquals(
         List.of("the argument \"shape\" of VolumeBinding is ignored: nodes are not scored by storage capacity"),
-        SchedulerConfiguration.warnings(Yaml.node(HEAD + shape)));
+        SchedulerConfiguration.warnings(file(shape)));
   }
 
   @Test
   void every_setting_without_an_effect_has_a_warning() {
-    var warnings = SchedulerConfiguration.warnings(Yaml.node(HEAD + """
+    var warnings = SchedulerConfiguration.warnings(file("""
         extenders: [{filterVerb: filter}]
         leaderElection: {leaderElect: true, resourceName: second}
         clientConnection: {kubeconfig: k, qps: 5}

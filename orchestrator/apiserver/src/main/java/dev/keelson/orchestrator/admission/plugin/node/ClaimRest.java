@@ -1,17 +1,15 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 
 /** The parts of a claim that a node must not change. */
 final class ClaimRest {
   private ClaimRest() {}
 
-  static ObjectNode of(ObjectNode claim) {
-    var rest = claim.deepCopy();
-    rest.withObjectProperty("metadata").remove(List.of("resourceVersion", "managedFields"));
-    rest.withObjectProperty("status")
-        .remove(List.of("capacity", "conditions", "allocatedResources", "allocatedResourceStatuses"));
+  static PersistentVolumeClaim of(PersistentVolumeClaim claim) {
+    var rest = claim.copy();
+    rest.editMetadata().removeResourceVersion().removeManagedFields();
+    rest.editStatus().removeCapacity().removeConditions().removeAllocatedResources().removeAllocatedResourceStatuses();
     return rest;
   }
 }

@@ -1,12 +1,16 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.volume.ClaimView;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
 import dev.keelson.orchestrator.volume.CsiVolume;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,42 +20,40 @@ import java.util.stream.Stream;
  */
 record NodeAudiences(Lookup lookup, Permission permission) {
   private static final String VERB = "request-serviceaccounts-token-audience";
-  private static final String STORAGE = "storage.k8s.io";
 
-  void check(Review review, JsonNode pod) {
-    var audiences = review.object().orElseThrow().path("spec").path("audiences");
+  void check(Review review, Pod pod) {
+    var audiences = review.object(TokenRequest.TYPE).orElseThrow().spec().audiences();
     if (audiences.size() > 1) {
       throw review.forbidden("node may only request 0 or 1 audiences");
     }
-    var audience = audiences.path(0).asText("");
+    var audience = audiences.isEmpty() ? "" : audiences.getFirst();
     var account = review.subject();
-    if (!audience.isEmpty() && pod.path("spec").path("volumes").valueStream()
-        .noneMatch(volume -> audiences(pod, volume).map(JsonNode::asText).anyMatch(audience::equals))
+    if (!audience.isEmpty() && pod.spec().volumes().stream()
+        .noneMatch(volume -> audiences(pod, volume).anyMatch(audience::equals))
         && !permission.allows(review.user(), VERB, "", audience, account.namespace(), account.name())) {
       throw review.forbidden("audience \"" + audience + "\" not found in pod spec volume, " + review.user().name()
           + " is not authorized to request tokens for this audience");
     }
   }
 
-  private Stream<JsonNode> audiences(JsonNode pod, JsonNode volume) {
-    if (volume.has("projected")) {
-      return volume.path("projected").path("sources").valueStream()
-          .map(source -> source.path("serviceAccountToken").path("audience"));
+  private Stream<String> audiences(Pod pod, Volume volume) {
+    if (volume.hasProjected()) {
+      return volume.projected().sources().stream().map(source -> source.serviceAccountToken().audience());
     }
-    return driver(pod, volume).flatMap(name -> lookup.sure(STORAGE, "csidrivers", "", name)).stream()
-        .flatMap(driver -> driver.path("spec").path("tokenRequests").valueStream())
-        .map(request -> request.path("audience"));
+    return driver(pod, volume).flatMap(name -> lookup.sure(CSIDriver.TYPE, "", name)).stream()
+        .flatMap(driver -> driver.spec().tokenRequests().stream())
+        .map(request -> request.audience());
   }
 
-  private Optional<String> driver(JsonNode pod, JsonNode volume) {
-    if (volume.has("csi")) {
-      return Optional.of(volume.path("csi").path("driver").asText());
+  private Optional<String> driver(Pod pod, Volume volume) {
+    if (volume.hasCsi()) {
+      return Optional.of(volume.csi().driver());
     }
-    var namespace = Metadata.namespace(pod);
-    return ClaimView.nameIn(pod, volume)
-        .flatMap(claim -> lookup.sure("", "persistentvolumeclaims", namespace, claim))
-        .map(claim -> new ClaimView(claim).volume()).filter(name -> !name.isEmpty())
-        .flatMap(name -> lookup.sure("", "persistentvolumes", "", name)).flatMap(CsiVolume::ofValid)
+    var namespace = pod.namespace();
+    return VolumeClaims.nameIn(pod, volume)
+        .flatMap(claim -> lookup.sure(PersistentVolumeClaim.TYPE, namespace, claim))
+        .map(claim -> claim.spec().volumeName()).filter(name -> !name.isEmpty())
+        .flatMap(name -> lookup.sure(PersistentVolume.TYPE, "", name)).flatMap(CsiVolume::ofValid)
         .or(() -> CsiVolume.inlineValid(volume, namespace)).map(CsiVolume::driver);
   }
 }

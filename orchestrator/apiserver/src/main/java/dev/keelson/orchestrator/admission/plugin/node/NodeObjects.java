@@ -1,8 +1,10 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -36,8 +38,8 @@ final class NodeObjects {
   }
 
   private static void checkNew(Review review, String node) {
-    var object = review.object().orElseThrow();
-    var labels = forbidden(labels(object), labels(object.objectNode()));
+    var object = review.object(Node.TYPE).orElseThrow();
+    var labels = forbidden(object.metadata().labels(), Map.of());
     if (!labels.isEmpty()) {
       throw review.forbidden("node \"" + node + "\" is not allowed to set the following labels: "
           + String.join(", ", labels));
@@ -45,39 +47,25 @@ final class NodeObjects {
   }
 
   private static void checkChanged(Review review, String node) {
-    var object = review.object().orElseThrow();
-    var old = review.old().orElseThrow();
-    if (!object.path("spec").path("taints").equals(old.path("spec").path("taints"))) {
+    var object = review.object(Node.TYPE).orElseThrow();
+    var old = review.old(Node.TYPE).orElseThrow();
+    if (!object.spec().taints().equals(old.spec().taints())) {
       throw review.forbidden("node \"" + node + "\" is not allowed to modify taints");
     }
     // The garbage collector takes away what has an owner that is not there: so a node could delete itself.
-    if (!isSame(owners(object), owners(old))) {
+    if (!object.metadata().ownerReferences().equals(old.metadata().ownerReferences())) {
       throw review.forbidden("node \"" + node + "\" is not allowed to modify ownerReferences");
     }
-    var labels = forbidden(labels(object), labels(old));
+    var labels = forbidden(object.metadata().labels(), old.metadata().labels());
     if (!labels.isEmpty()) {
       throw review.forbidden("is not allowed to modify labels: " + String.join(", ", labels));
     }
   }
 
-  private static JsonNode owners(JsonNode object) {
-    return object.path("metadata").path("ownerReferences");
-  }
-
-  /** No list is as good as an empty one. */
-  private static boolean isSame(JsonNode list, JsonNode old) {
-    return list.equals(old) || (list.isEmpty() && old.isEmpty());
-  }
-
-  private static JsonNode labels(JsonNode object) {
-    return object.path("metadata").path("labels");
-  }
-
-  private static Set<String> forbidden(JsonNode labels, JsonNode old) {
-    var changed = new TreeSet<String>();
-    labels.fieldNames().forEachRemaining(changed::add);
-    old.fieldNames().forEachRemaining(changed::add);
-    changed.removeIf(label -> labels.path(label).equals(old.path(label)) || !isForbidden(label));
+  private static Set<String> forbidden(Map<String, String> labels, Map<String, String> old) {
+    var changed = new TreeSet<>(labels.keySet());
+    changed.addAll(old.keySet());
+    changed.removeIf(label -> Objects.equals(labels.get(label), old.get(label)) || !isForbidden(label));
     return changed;
   }
 

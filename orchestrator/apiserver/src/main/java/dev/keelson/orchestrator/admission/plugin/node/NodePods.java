@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
@@ -9,6 +7,11 @@ import dev.keelson.orchestrator.pod.PodReferences;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import java.util.List;
 import java.util.Optional;
 
 /** What a node may do with pods: report the status of its own, delete them, and create mirrors of static pods. */
@@ -35,8 +38,8 @@ final class NodePods {
 
   private void checkPod(Review review, String node) {
     switch (review.operation()) {
-      case CREATE -> checkMirror(review, node, review.object().orElseThrow());
-      case DELETE -> requireOwn(review, node, review.old().orElseThrow(),
+      case CREATE -> checkMirror(review, node, review.object(Pod.TYPE).orElseThrow());
+      case DELETE -> requireOwn(review, node, review.old(Pod.TYPE).orElseThrow(),
           "node \"" + node + "\" can only delete pods with spec.nodeName set to itself");
       case UPDATE, CONNECT -> throw review.forbidden("unexpected operation \"" + review.operation()
           + "\", node \"" + node + "\" can only create and delete mirror pods");
@@ -47,19 +50,17 @@ final class NodePods {
     if (review.operation() != Operation.UPDATE) {
       throw review.forbidden("unexpected operation \"" + review.operation() + "\"");
     }
-    var old = review.old().orElseThrow();
-    var pod = review.object().orElseThrow();
+    var old = review.old(Pod.TYPE).orElseThrow();
+    var pod = review.object(Pod.TYPE).orElseThrow();
     requireOwn(review, node, old,
         "node \"" + node + "\" can only update pod status for pods with spec.nodeName set to itself");
-    if (!labels(pod).equals(labels(old))) {
+    if (!pod.metadata().labels().equals(old.metadata().labels())) {
       throw review.forbidden("node \"" + node + "\" cannot update labels through pod status");
     }
-    var claims = "resourceClaimStatuses";
-    if (!pod.path("status").path(claims).equals(old.path("status").path(claims))) {
+    if (!pod.status().resourceClaimStatuses().equals(old.status().resourceClaimStatuses())) {
       throw review.forbidden("node \"" + node + "\" cannot update resource claim statues");
     }
-    var extended = "extendedResourceClaimStatus";
-    if (!pod.path("status").path(extended).equals(old.path("status").path(extended))) {
+    if (!pod.status().extendedResourceClaimStatus().equals(old.status().extendedResourceClaimStatus())) {
       throw review.forbidden("node \"" + node + "\" cannot update extended resource claim status");
     }
   }
@@ -69,56 +70,51 @@ final class NodePods {
     if (review.operation() != Operation.CREATE) {
       throw review.forbidden("unexpected operation " + review.operation());
     }
-    var pod = lookup.sure("", "pods", subject.namespace(), subject.name())
+    var pod = lookup.sure(Pod.TYPE, subject.namespace(), subject.name())
         .orElseThrow(() -> Refusals.notFound("", "pods", subject.name()));
     requireOwn(review, node, pod, "node " + node + " can only evict pods with spec.nodeName set to itself");
   }
 
-  private static JsonNode labels(JsonNode pod) {
-    return pod.path("metadata").path("labels");
-  }
-
-  private static void requireOwn(Review review, String node, JsonNode pod, String why) {
-    if (!pod.path("spec").path("nodeName").asText("").equals(node)) {
+  private static void requireOwn(Review review, String node, Pod pod, String why) {
+    if (!pod.spec().nodeName().equals(node)) {
       throw review.forbidden(why);
     }
   }
 
-  private void checkMirror(Review review, String node, ObjectNode pod) {
-    if (!pod.path("metadata").path("annotations").has(MIRROR)) {
+  private void checkMirror(Review review, String node, Pod pod) {
+    if (!pod.metadata().annotations().containsKey(MIRROR)) {
       throw review.forbidden("pod does not have \"" + MIRROR + "\" annotation, node \"" + node
           + "\" can only create mirror pods");
     }
     requireOwn(review, node, pod, "node \"" + node + "\" can only create pods with spec.nodeName set to itself");
-    checkOwner(review, node, pod.path("metadata").path("ownerReferences"));
-    checkReferences(review, node, pod.path("spec"));
+    checkOwner(review, node, pod.metadata().ownerReferences());
+    checkReferences(review, node, pod.spec());
   }
 
-  private void checkOwner(Review review, String node, JsonNode owners) {
+  private void checkOwner(Review review, String node, List<OwnerReference> owners) {
     if (owners.size() > 1) {
       throw cannot(review, node, "can only create pods with a single owner reference set to itself");
     }
-    var owner = owners.path(0);
-    boolean itself = owner.path("apiVersion").asText("").equals("v1") && owner.path("kind").asText("").equals("Node")
-        && owner.path("name").asText("").equals(node);
+    var owner = owners.isEmpty() ? OwnerReference.ABSENT : owners.getFirst();
+    boolean itself = owner.apiVersion().equals("v1") && owner.kind().equals("Node") && owner.name().equals(node);
     if (!itself) {
       throw cannot(review, node, "can only create pods with an owner reference set to itself");
     }
-    if (!owner.path("controller").asBoolean(false)) {
+    if (!owner.controller().orElse(false)) {
       throw cannot(review, node, "can only create pods with a controller owner reference set to itself");
     }
-    if (owner.path("blockOwnerDeletion").asBoolean(false)) {
+    if (owner.blockOwnerDeletion().orElse(false)) {
       throw cannot(review, node, "must not set blockOwnerDeletion on an owner reference");
     }
-    var stored = lookup.sure("", "nodes", "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
-    var claimed = owner.path("uid").asText("");
-    var uid = stored.path("metadata").path("uid").asText("");
+    var stored = lookup.sure(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
+    var claimed = owner.uid();
+    var uid = stored.uid();
     if (!claimed.equals(uid)) {
       throw review.forbidden("node " + node + " UID mismatch: expected " + claimed + " got " + uid);
     }
   }
 
-  private void checkReferences(Review review, String node, JsonNode spec) {
+  private void checkReferences(Review review, String node, PodSpec spec) {
     var implied = release.atLeast(Release.V1_34) ? PodReferences.firstImplied(spec) : Optional.<String>empty();
     PodReferences.first(spec).or(() -> implied).ifPresent(kind -> {
       throw cannot(review, node, "can not create pods that reference " + kind);

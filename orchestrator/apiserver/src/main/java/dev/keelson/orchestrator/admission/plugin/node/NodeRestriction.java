@@ -9,8 +9,9 @@ import dev.keelson.orchestrator.pki.Signer;
 import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.user.User;
-import java.util.Base64;
 import java.util.Optional;
 
 /** Restricts nodes to writes about themselves and their own pods. */
@@ -71,8 +72,8 @@ public final class NodeRestriction implements Mutator {
     if (review.operation() != Operation.UPDATE) {
       throw review.forbidden("unexpected operation \"" + review.operation() + "\"");
     }
-    var claim = ClaimRest.of(review.object().orElseThrow());
-    if (!claim.equals(ClaimRest.of(review.old().orElseThrow()))) {
+    var claim = ClaimRest.of(review.object(PersistentVolumeClaim.TYPE).orElseThrow());
+    if (!claim.equals(ClaimRest.of(review.old(PersistentVolumeClaim.TYPE).orElseThrow()))) {
       throw review.forbidden("node \"" + node + "\" is not allowed to update fields other than status.capacity and"
           + " status.conditions");
     }
@@ -98,12 +99,12 @@ public final class NodeRestriction implements Mutator {
     if (review.operation() != Operation.CREATE) {
       return;
     }
-    var spec = review.object().orElseThrow().path("spec");
-    if (Signer.of(spec.path("signerName").asText()).filter(each -> each != Signer.KUBE_APISERVER_CLIENT).isEmpty()) {
+    var spec = review.object(CertificateSigningRequest.TYPE).orElseThrow().spec();
+    if (Signer.of(spec.signerName()).filter(each -> each != Signer.KUBE_APISERVER_CLIENT).isEmpty()) {
       return;
     }
     try {
-      var request = SigningRequest.parse(Base64.getDecoder().decode(spec.path("request").asText("")));
+      var request = SigningRequest.parse(spec.request());
       if (!request.commonName().equals(review.user().name())) {
         throw review.forbidden("can only create a node CSR with CN=" + review.user().name());
       }

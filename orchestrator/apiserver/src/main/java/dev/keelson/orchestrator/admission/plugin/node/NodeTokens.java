@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.authentication.v1.BoundObjectReference;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
+import dev.keelson.orchestrator.types.authentication.v1.TokenRequestSpec;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.user.Names;
 import java.util.Optional;
 
@@ -32,52 +35,52 @@ final class NodeTokens {
     if (review.operation() != Operation.CREATE || !subject.subresource().equals("token")) {
       return;
     }
-    var spec = review.object().orElseThrow().withObjectProperty("spec");
+    var spec = review.object(TokenRequest.TYPE).orElseThrow().editSpec();
     if (new Names.ServiceAccount(subject.namespace(), subject.name()).equals(Names.NODE_AGENTS)) {
       restrictAgentToken(review, node, spec);
     } else {
-      check(review, node, spec.path("boundObjectRef"));
+      check(review, node, spec.boundObjectRef());
     }
   }
 
   /** Binds the token to the Node, so that deleting that revokes it. Before a node registers, it gets a short one. */
-  private void restrictAgentToken(Review review, String node, ObjectNode spec) {
+  private void restrictAgentToken(Review review, String node, TokenRequestSpec spec) {
     var token = "node requested token of \"" + review.subject().name() + "\"";
-    if (spec.path("expirationSeconds").asLong(0) > AGENTS_SECONDS_MAX) {
+    if (spec.expirationSeconds().orElse(0) > AGENTS_SECONDS_MAX) {
       throw review.forbidden(token + " for more than a day");
     }
-    if (!spec.path("audiences").isEmpty()) {
+    if (!spec.audiences().isEmpty()) {
       throw review.forbidden(token + " with audiences; it is valid for the API server only");
     }
-    var bound = spec.path("boundObjectRef");
-    if (bound.isObject()) {
-      if (!bound.path("kind").asText().equals("Node") || !bound.path("name").asText().equals(node)) {
+    var bound = spec.boundObjectRef();
+    if (bound.isPresent()) {
+      if (!bound.kind().equals("Node") || !bound.name().equals(node)) {
         throw review.forbidden(token + " bound to an object other than its own Node");
       }
-    } else if (lookup.read("", "nodes", "", node).isPresent()) {
-      spec.putObject("boundObjectRef").put("apiVersion", "v1").put("kind", "Node").put("name", node);
+    } else if (lookup.read(Node.TYPE, "", node).isPresent()) {
+      spec.editBoundObjectRef().setApiVersion("v1").setKind("Node").setName(node);
     } else {
-      spec.put("expirationSeconds", UNBOUND_SECONDS);
+      spec.setExpirationSeconds(UNBOUND_SECONDS);
     }
   }
 
-  private void check(Review review, String node, JsonNode bound) {
-    var name = bound.path("name").asText("");
-    boolean pod = bound.path("apiVersion").asText("").equals("v1") && bound.path("kind").asText("").equals("Pod");
+  private void check(Review review, String node, BoundObjectReference bound) {
+    var name = bound.name();
+    boolean pod = bound.apiVersion().equals("v1") && bound.kind().equals("Pod");
     if (!pod || name.isEmpty()) {
       throw review.forbidden("node requested token not bound to a pod");
     }
-    var uid = bound.path("uid").asText("");
+    var uid = bound.uid();
     if (uid.isEmpty()) {
       throw review.forbidden("node requested token with a pod binding without a uid");
     }
-    var stored = lookup.sure("", "pods", review.subject().namespace(), name)
+    var stored = lookup.sure(Pod.TYPE, review.subject().namespace(), name)
         .orElseThrow(() -> Refusals.notFound("", "pods", name));
-    if (!stored.path("metadata").path("uid").asText("").equals(uid)) {
+    if (!stored.uid().equals(uid)) {
       throw review.forbidden("the UID in the bound object reference (" + uid + ") does not match the UID in record."
           + " The object might have been deleted and then recreated");
     }
-    if (!stored.path("spec").path("nodeName").asText("").equals(node)) {
+    if (!stored.spec().nodeName().equals(node)) {
       throw review.forbidden("node requested token bound to a pod scheduled on a different node");
     }
     audiences.ifPresent(restriction -> restriction.check(review, stored));

@@ -1,15 +1,21 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import dev.keelson.orchestrator.volume.VolumeClaims;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Restricts a node to creating volumes from its own directories, for claims whose pods were scheduled to it. Otherwise
@@ -31,29 +37,27 @@ final class NodeVolumes {
   }
 
   void check(Review review, String node) {
-    review.old().ifPresent(volume -> requireOwn(review, node, volume));
-    review.object().ifPresent(volume -> requireOwn(review, node, volume));
+    review.old(PersistentVolume.TYPE).ifPresent(volume -> requireOwn(review, node, volume));
+    review.object(PersistentVolume.TYPE).ifPresent(volume -> requireOwn(review, node, volume));
     if (review.operation() != Operation.DELETE) {
-      checkClaim(review, node, review.object().orElseThrow().path("spec").path("claimRef"));
+      checkClaim(review, node, review.object(PersistentVolume.TYPE).orElseThrow().spec().claimRef());
     }
   }
 
-  private static void requireOwn(Review review, String node, ObjectNode volume) {
-    var terms = volume.at("/spec/nodeAffinity/required/nodeSelectorTerms");
-    var conditions = terms.path(0).path("matchExpressions");
-    var condition = conditions.path(0);
-    boolean own = volume.path("spec").has("local") && terms.size() == 1 && conditions.size() == 1
-        && condition.path("key").asText("").equals("kubernetes.io/hostname")
-        && condition.path("operator").asText("").equals("In")
-        && condition.path("values").size() == 1 && condition.path("values").path(0).asText("").equals(node);
+  private static void requireOwn(Review review, String node, PersistentVolume volume) {
+    var terms = volume.spec().nodeAffinity().required().nodeSelectorTerms();
+    var conditions = (terms.size() == 1 ? terms.getFirst() : NodeSelectorTerm.ABSENT).matchExpressions();
+    var condition = conditions.size() == 1 ? conditions.getFirst() : NodeSelectorRequirement.ABSENT;
+    boolean own = volume.spec().hasLocal() && condition.key().equals("kubernetes.io/hostname")
+        && condition.operator() == NodeSelectorOperator.IN && condition.values().equals(List.of(node));
     if (!own) {
       throw review.forbidden("node \"" + node + "\" can only manage local volumes that are pinned to itself");
     }
   }
 
-  private void checkClaim(Review review, String node, JsonNode reference) {
-    var selected = lookup.read("", "persistentvolumeclaims", reference.path("namespace").asText(""),
-        reference.path("name").asText("")).map(claim -> VolumeAnnotations.get(claim, VolumeAnnotations.SELECTED_NODE));
+  private void checkClaim(Review review, String node, ObjectReference reference) {
+    var selected = lookup.read(PersistentVolumeClaim.TYPE, reference.namespace(), reference.name())
+        .map(VolumeClaims::selectedNode);
     if (!selected.equals(Optional.of(node))) {
       throw review.forbidden("node \"" + node + "\" can only create volumes for claims scheduled to it");
     }
@@ -64,32 +68,28 @@ final class NodeVolumes {
    * claims that are meant for other storage.
    */
   void checkClass(Review review, String node) {
-    if (review.operation() != Operation.CREATE || !isAgentsClass(review.object().orElseThrow())) {
+    if (review.operation() != Operation.CREATE || !isAgentsClass(review.object(StorageClass.TYPE).orElseThrow())) {
       throw review.forbidden("node \"" + node + "\" can only create the storage class \"" + CLASS + "\" of "
           + PROVISIONER + ", as its agent does");
     }
-    if (isDefault(review.object().orElseThrow()) && lookup.list("storage.k8s.io", "storageclasses", "").stream()
-        .anyMatch(other -> !Metadata.name(other).equals(CLASS) && isDefault(other))) {
+    if (isDefault(review.object(StorageClass.TYPE).orElseThrow()) && lookup.list(StorageClass.TYPE, "").stream()
+        .anyMatch(other -> !other.name().equals(CLASS) && isDefault(other))) {
       throw review.forbidden("node \"" + node + "\" cannot create a default storage class because one already exists");
     }
   }
 
-  private static boolean isAgentsClass(ObjectNode storageClass) {
-    var metadata = storageClass.path("metadata");
-    return Metadata.name(storageClass).equals(CLASS)
-        && storageClass.path("provisioner").asText("").equals(PROVISIONER)
-        && storageClass.path("volumeBindingMode").asText("").equals("WaitForFirstConsumer")
-        && storageClass.path("reclaimPolicy").asText("").equals("Delete")
-        && hasOnly(storageClass, CLASS_FIELDS)
-        && hasOnly(metadata.path("annotations"), Set.of(IS_DEFAULT))
-        && Stream.of("labels", "finalizers", "ownerReferences").allMatch(field -> metadata.path(field).isEmpty());
+  private static boolean isAgentsClass(StorageClass storageClass) {
+    var metadata = storageClass.metadata();
+    return storageClass.name().equals(CLASS)
+        && storageClass.provisioner().equals(PROVISIONER)
+        && storageClass.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER
+        && storageClass.reclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE
+        && storageClass.json().propertyStream().allMatch(field -> CLASS_FIELDS.contains(field.getKey()))
+        && Set.of(IS_DEFAULT).containsAll(metadata.annotations().keySet())
+        && metadata.labels().isEmpty() && metadata.finalizers().isEmpty() && metadata.ownerReferences().isEmpty();
   }
 
-  private static boolean hasOnly(JsonNode object, Set<String> fields) {
-    return object.propertyStream().allMatch(field -> fields.contains(field.getKey()));
-  }
-
-  private static boolean isDefault(ObjectNode storageClass) {
-    return storageClass.path("metadata").path("annotations").path(IS_DEFAULT).asText("").equals("true");
+  private static boolean isDefault(StorageClass storageClass) {
+    return storageClass.annotation(IS_DEFAULT).equals("true");
   }
 }

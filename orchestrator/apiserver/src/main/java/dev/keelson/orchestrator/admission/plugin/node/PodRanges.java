@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Review;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpNumber;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
@@ -13,30 +12,29 @@ final class PodRanges {
   private PodRanges() {}
 
   static void check(Review review, String node, Lookup lookup) {
-    var claimed = review.object().map(PodRanges::ranges).orElse(List.of());
-    if (claimed.isEmpty() || claimed.equals(review.old().map(PodRanges::ranges).orElse(List.of()))) {
+    var claimed = review.object(Node.TYPE).map(PodRanges::ranges).orElse(List.of());
+    if (claimed.isEmpty() || claimed.equals(review.old(Node.TYPE).map(PodRanges::ranges).orElse(List.of()))) {
       return;
     }
     if (claimed.size() > 2) {
       throw review.forbidden("node \"" + node + "\" may have at most one pod CIDR for each IP family");
     }
-    for (var other : lookup.list("", "nodes", "")) {
-      if (Metadata.name(other).equals(node)) {
+    for (var other : lookup.list(Node.TYPE, "")) {
+      if (other.name().equals(node)) {
         continue;
       }
       for (var taken : ranges(other)) {
         claimed.stream().filter(range -> overlap(range, taken)).findFirst().ifPresent(range -> {
           throw review.forbidden("node \"%s\" is not allowed to use the pod CIDR %s, which overlaps %s of node \"%s\""
-              .formatted(node, range, taken, Metadata.name(other)));
+              .formatted(node, range, taken, other.name()));
         });
       }
     }
   }
 
   /** Malformed ranges are left to validation. */
-  private static List<String> ranges(JsonNode node) {
-    return node.path("spec").path("podCIDRs").valueStream().map(JsonNode::asText)
-        .filter(range -> IpSyntax.network(range).isEmpty()).toList();
+  private static List<String> ranges(Node node) {
+    return node.spec().podCIDRs().stream().filter(range -> IpSyntax.network(range).isEmpty()).toList();
   }
 
   private static boolean overlap(String one, String other) {

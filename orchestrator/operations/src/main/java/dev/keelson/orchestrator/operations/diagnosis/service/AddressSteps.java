@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.operations.diagnosis.service;
 
 import static dev.keelson.orchestrator.operations.diagnosis.service.Step.item;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
+import dev.keelson.orchestrator.value.IntOrString;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Optional;
@@ -19,19 +19,16 @@ final class AddressSteps {
 
   /** The only step of a Service that needs no endpoints. */
   static Optional<Step> withoutEndpoints(ServiceFacts facts) {
-    if (facts.spec().path("type").asText("").equals("ExternalName")) {
+    if (facts.spec().type() == ServiceType.EXTERNAL_NAME) {
       return Optional.of(alias(facts));
     }
-    return Optional.of(facts).filter(_ -> otherProxy(facts).asText().equals("node-dns")).map(_ -> Step.of("Service",
-        State.FINE, "Each node's agent responds to DNS queries at " + texts(facts.spec().path("clusterIPs"))));
-  }
-
-  private static JsonNode otherProxy(ServiceFacts facts) {
-    return facts.service().path("metadata").path("labels").path(OTHER_PROXY);
+    return Optional.of(facts).filter(_ -> facts.service().label(OTHER_PROXY).equals("node-dns"))
+        .map(_ -> Step.of("Service", State.FINE,
+            "Each node's agent responds to DNS queries at " + texts(facts.spec().clusterIPs())));
   }
 
   private static Step alias(ServiceFacts facts) {
-    var alias = facts.spec().path("externalName").asText("");
+    var alias = facts.spec().externalName();
     if (IpSyntax.parse(alias).isPresent()) {
       return Step.of("DNS", State.BROKEN, "The externalName " + alias + " is looked up as a host name, not an address")
           .remedy("Use a host name, or a Service without a selector and an EndpointSlice with this address.",
@@ -44,49 +41,49 @@ final class AddressSteps {
 
   static Step loadBalancer(ServiceFacts facts) {
     var title = "Load balancer";
-    var addresses = facts.service().path("status").path("loadBalancer").path("ingress").valueStream()
-        .map(each -> each.path("ip").asText(each.path("hostname").asText(""))).collect(Collectors.joining(", "));
+    var addresses = facts.service().status().loadBalancer().ingress().stream()
+        .map(each -> each.hasIp() ? each.ip() : each.hostname()).collect(Collectors.joining(", "));
     if (addresses.isEmpty()) {
-      var type = facts.spec().path("loadBalancerClass").asText("");
+      var type = facts.spec().loadBalancerClass().orElse("");
       return Step.of(title, State.BROKEN, "The load balancer has no address")
           .with(List.of(item("The cluster IP and the node ports do not need one.")))
           .remedy(type.isEmpty()
               ? "Give the servers a --load-balancer-pool with a free address. The Service's events may give the cause."
               : "Run the controller for the loadBalancerClass " + type + ", or recreate the Service without it.");
     }
-    var ranges = texts(facts.spec().path("loadBalancerSourceRanges"));
+    var ranges = texts(facts.spec().loadBalancerSourceRanges());
     return Step.of(title, State.FINE, "External clients connect to " + addresses)
         .with(ranges.isEmpty() ? List.of() : List.of(item("Only clients in " + ranges + " are accepted.")));
   }
 
   static Step service(ServiceFacts facts, ClusterNetwork network) {
     var title = "Service";
-    var ports = facts.spec().path("ports").valueStream().map(port -> item("Port " + Port.of(port)
-        + (facts.isHeadless() || !facts.hasSelector() ? "" : " to target port " + port.path("targetPort").asText())
-        + (port.has("nodePort") ? ", also on node port " + port.path("nodePort").asInt() : ""))).toList();
+    var ports = facts.spec().ports().stream().map(port -> item("Port " + Port.of(port)
+        + (facts.isHeadless() || !facts.hasSelector() ? "" : " to target port " + port.targetPort())
+        + (port.hasNodePort() ? ", also on node port " + port.nodePort() : ""))).toList();
     if (facts.isHeadless()) {
       var step = Step.of(title, State.FINE, "Headless: " + dnsName(facts) + " resolves to the endpoints' addresses");
-      return facts.spec().path("ports").valueStream().filter(port -> facts.hasSelector()
-          && port.path("targetPort").isInt() && !port.path("targetPort").equals(port.path("port"))).findFirst()
+      return facts.spec().ports().stream().filter(port -> facts.hasSelector() && port.hasTargetPort()
+          && port.targetPort() instanceof IntOrString.Int(var target) && target != port.port()).findFirst()
           .map(port -> Step.of(title, State.WARNING, "A headless Service does not translate port "
-              + port.path("port") + " to " + port.path("targetPort"))
-              .remedy("Connect to port " + port.path("targetPort") + ", or make both ports the same.", facts.target()))
+              + port.port() + " to " + port.targetPort())
+              .remedy("Connect to port " + port.targetPort() + ", or make both ports the same.", facts.target()))
           .orElse(step).with(ports);
     }
-    if (!network.serviceProxy() || !otherProxy(facts).isMissingNode()) {
+    if (!network.serviceProxy() || facts.service().metadata().labels().containsKey(OTHER_PROXY)) {
       var cause = network.serviceProxy() ? "the label " + OTHER_PROXY : "--disable-kube-proxy";
       return Step.of(title, State.UNKNOWN, "Not checked: with " + cause + ", another proxy has to forward "
-          + texts(facts.spec().path("clusterIPs"))).with(ports);
+          + texts(facts.spec().clusterIPs())).with(ports);
     }
-    return Step.of(title, State.FINE, dnsName(facts) + " resolves to " + texts(facts.spec().path("clusterIPs")))
+    return Step.of(title, State.FINE, dnsName(facts) + " resolves to " + texts(facts.spec().clusterIPs()))
         .with(ports);
   }
 
   private static String dnsName(ServiceFacts facts) {
-    return Metadata.name(facts.service()) + "." + facts.namespace().name() + ".svc";
+    return facts.service().name() + "." + facts.namespace().name() + ".svc";
   }
 
-  private static String texts(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+  private static String texts(List<String> items) {
+    return String.join(", ", items);
   }
 }

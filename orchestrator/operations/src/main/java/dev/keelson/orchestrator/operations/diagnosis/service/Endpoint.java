@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.status.Remedy.Target;
+import dev.keelson.orchestrator.types.core.v1.ObjectReference;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,24 +17,24 @@ record Endpoint(String address, String node, List<Target> pods, List<Port> ports
   /** Those of the first of the Service's IP families that has any, so that a dual-stack pod counts once. */
   static List<Endpoint> of(ServiceFacts facts) {
     var slices = facts.slices().orElse(List.of());
-    return facts.spec().path("ipFamilies").valueStream().map(family -> slices.stream()
-        .filter(slice -> slice.path("addressType").equals(family)).flatMap(Endpoint::in).distinct().toList())
+    return facts.spec().ipFamilies().texts().stream().map(family -> slices.stream()
+        .filter(slice -> slice.addressTypeText().equals(family)).flatMap(Endpoint::in).distinct().toList())
         .filter(endpoints -> !endpoints.isEmpty()).findFirst().orElse(List.of());
   }
 
-  private static Stream<Endpoint> in(ObjectNode slice) {
-    var ports = slice.path("ports").valueStream().map(Port::of).toList();
-    return slice.path("endpoints").valueStream().map(entry -> {
-      var conditions = entry.path("conditions");
-      return new Endpoint(entry.path("addresses").path(0).asText(), entry.path("nodeName").asText(""),
-          pod(entry.path("targetRef")), ports, conditions.path("ready").asBoolean(true),
-          conditions.path("serving").asBoolean(true), conditions.path("terminating").asBoolean(false));
+  private static Stream<Endpoint> in(EndpointSlice slice) {
+    var ports = slice.ports().stream().map(Port::of).toList();
+    return slice.endpoints().stream().map(entry -> {
+      var conditions = entry.conditions();
+      return new Endpoint(entry.addresses().stream().findFirst().orElse(""), entry.nodeName().orElse(""),
+          pod(entry.targetRef()), ports, conditions.ready().orElse(true),
+          conditions.serving().orElse(true), conditions.terminating().orElse(false));
     });
   }
 
-  private static List<Target> pod(JsonNode reference) {
-    return reference.path("kind").asText("").equals("Pod")
-        ? List.of(new Target("Pod", reference.path("namespace").asText(""), reference.path("name").asText("")))
+  private static List<Target> pod(ObjectReference reference) {
+    return reference.kind().equals("Pod")
+        ? List.of(new Target("Pod", reference.namespace(), reference.name()))
         : List.of();
   }
 

@@ -3,11 +3,12 @@ package dev.keelson.orchestrator.operations.diagnosis.service;
 import static dev.keelson.orchestrator.operations.diagnosis.service.Step.count;
 import static dev.keelson.orchestrator.operations.diagnosis.service.Step.item;
 
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Remedy.Target;
+import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
+import dev.keelson.orchestrator.types.core.v1.ServiceInternalTrafficPolicy;
 import java.util.List;
 
 /** The steps in which a node chooses an endpoint: EndpointSlices, readiness and traffic policies. */
@@ -23,9 +24,9 @@ final class EndpointSteps {
       return withoutEndpoints(title, facts);
     }
     var slices = facts.slices().get().stream().map(slice -> item("has "
-        + count(slice.path("endpoints").size(), slice.path("addressType").asText() + " endpoint"),
+        + count(slice.endpoints().size(), slice.addressTypeText() + " endpoint"),
         Step.target("EndpointSlice", slice))).toList();
-    return facts.spec().path("ports").valueStream().map(Port::of).filter(port -> !facts.isHeadless())
+    return facts.spec().ports().stream().map(Port::of).filter(port -> !facts.isHeadless())
         .filter(port -> endpoints.stream().flatMap(endpoint -> endpoint.ports().stream())
             .noneMatch(each -> each.isNamed(port.name(), port.protocol()))).findFirst()
         .map(port -> Step.of(title, State.BROKEN, "No endpoint serves port " + port).remedy(facts.hasSelector()
@@ -39,14 +40,14 @@ final class EndpointSteps {
     var broken = Step.of(title, State.BROKEN, "The Service has no endpoints");
     if (!facts.hasSelector()) {
       return broken.remedy("Create an EndpointSlice of the Service's IP family with the label"
-          + " kubernetes.io/service-name=" + Metadata.name(facts.service()) + ", or add a selector.", facts.target());
+          + " kubernetes.io/service-name=" + facts.service().name() + ", or add a selector.", facts.target());
     }
     if (facts.pods().isEmpty()) {
       return broken.remedy("Check that running pods match the selector.", facts.target());
     }
-    var selector = LabelSelector.ofLabels(facts.spec().path("selector"));
+    var selector = LabelSelector.ofLabels(facts.spec().selector());
     return facts.pods().get().stream()
-        .filter(pod -> !PodPhase.isEnded(pod) && selector.matches(pod.path("metadata").path("labels"))).findFirst()
+        .filter(pod -> !PodPhases.isEnded(pod) && selector.matches(pod.metadata().labels())).findFirst()
         .map(pod -> broken.remedy("A pod becomes an endpoint when it has an address. Check why the pods have not"
             + " started; if they run, check that the controllers do.", Step.target("Pod", pod)))
         .orElseGet(() -> Step.of(title, State.SKIPPED, "No pods, so no endpoints"));
@@ -59,7 +60,7 @@ final class EndpointSteps {
     }
     var unready = endpoints.stream().filter(each -> !each.ready()).toList();
     if (unready.isEmpty()) {
-      return Step.of(title, State.FINE, facts.spec().path("publishNotReadyAddresses").asBoolean(false)
+      return Step.of(title, State.FINE, facts.spec().publishNotReadyAddresses()
           ? "With publishNotReadyAddresses, all endpoints count as ready" : "All endpoints are ready");
     }
     int ready = endpoints.size() - unready.size();
@@ -80,7 +81,7 @@ final class EndpointSteps {
     var nodes = usable.stream().map(Endpoint::node).filter(node -> !node.isEmpty()).distinct().sorted().toList();
     var items = nodes.stream().map(node -> item("has an endpoint", new Target("Node", "", node))).toList();
     if (isInternalLocal(facts)) {
-      var client = facts.source().map(source -> source.pod().path("spec").path("nodeName").asText(""));
+      var client = facts.source().map(source -> source.pod().spec().nodeName());
       var remedy = "Set internalTrafficPolicy to Cluster, or run an endpoint on each client's node.";
       if (client.isEmpty()) {
         return Step.of(title, State.WARNING, "With internalTrafficPolicy: Local, only pods on "
@@ -91,15 +92,15 @@ final class EndpointSteps {
           : Step.of(title, State.BROKEN, "With internalTrafficPolicy: Local, the client's node needs an endpoint")
               .with(items).remedy(remedy, facts.target());
     }
-    if (facts.spec().path("externalTrafficPolicy").asText("").equals("Local") && facts.source().isEmpty()) {
+    if (facts.spec().externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL && facts.source().isEmpty()) {
       return Step.of(title, State.FINE, "externalTrafficPolicy: Local: only these nodes accept external clients")
           .with(items);
     }
-    return Step.of(title, State.FINE, facts.spec().has("trafficDistribution")
+    return Step.of(title, State.FINE, facts.spec().hasTrafficDistribution()
         ? "Every node forwards traffic, to close endpoints if there are any" : "Every node forwards to all endpoints");
   }
 
   static boolean isInternalLocal(ServiceFacts facts) {
-    return !facts.isHeadless() && facts.spec().path("internalTrafficPolicy").asText("").equals("Local");
+    return !facts.isHeadless() && facts.spec().internalTrafficPolicy() == ServiceInternalTrafficPolicy.LOCAL;
   }
 }

@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.ServiceType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +20,7 @@ public record PacketPath(State state, String headline, List<Step> steps) {
       return new PacketPath(only.get().state(), only.get().summary(), List.of(only.get()));
     }
     var steps = new ArrayList<Step>();
-    if (facts.spec().path("type").asText("").equals("LoadBalancer") && facts.source().isEmpty()) {
+    if (facts.spec().type() == ServiceType.LOAD_BALANCER && facts.source().isEmpty()) {
       steps.add(AddressSteps.loadBalancer(facts));
     }
     steps.add(AddressSteps.service(facts, network));

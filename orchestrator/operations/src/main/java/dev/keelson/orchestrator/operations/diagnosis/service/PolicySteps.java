@@ -2,15 +2,15 @@ package dev.keelson.orchestrator.operations.diagnosis.service;
 
 import static dev.keelson.orchestrator.operations.diagnosis.service.Step.item;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.operations.diagnosis.service.Isolation.Direction;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts.Source;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.Item;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Remedy.Target;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodIP;
+import dev.keelson.orchestrator.types.networking.v1.PolicyType;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashMap;
 import java.util.List;
@@ -48,24 +48,24 @@ final class PolicySteps {
 
   /** At most one more than is checked. */
   private static List<Destination> destinations(ServiceFacts facts, List<Endpoint> usable) {
-    var byAddress = new HashMap<String, ObjectNode>();
-    facts.pods().orElse(List.of()).stream().filter(pod -> !PodPhase.isEnded(pod))
+    var byAddress = new HashMap<String, Pod>();
+    facts.pods().orElse(List.of()).stream().filter(pod -> !PodPhases.isEnded(pod))
         .forEach(pod -> addresses(pod).forEach(address -> byAddress.put(address, pod)));
     var onlyNode = facts.source().filter(_ -> EndpointSteps.isInternalLocal(facts)).map(PolicySteps::node);
     return usable.stream().filter(endpoint -> onlyNode.map(endpoint.node()::equals).orElse(true)).flatMap(endpoint -> {
       var server = Party.of(endpoint.address(), Optional.ofNullable(byAddress.get(endpoint.address())),
           endpoint.node(), facts.namespace());
-      var ingress = Isolation.of(server, Direction.INGRESS);
+      var ingress = Isolation.of(server, PolicyType.INGRESS);
       return endpoint.ports().stream().map(port -> new Destination(server, port, ingress));
     }).limit(DESTINATIONS_MAX + 1).toList();
   }
 
-  private static Stream<String> addresses(ObjectNode pod) {
-    return pod.path("status").path("podIPs").valueStream().map(each -> each.path("ip").asText());
+  private static Stream<String> addresses(Pod pod) {
+    return pod.status().podIPs().stream().map(PodIP::ip);
   }
 
   private static String node(Source source) {
-    return source.pod().path("spec").path("nodeName").asText("");
+    return source.pod().spec().nodeName();
   }
 
   private static List<Step> check(ServiceFacts facts, List<Destination> destinations) {
@@ -75,9 +75,9 @@ final class PolicySteps {
     var source = facts.source().get();
     var isV6 = IpSyntax.isV6(destinations.getFirst().server().address());
     var address = addresses(source.pod()).filter(each -> IpSyntax.isV6(each) == isV6).findFirst()
-        .filter(_ -> !PodPhase.isEnded(source.pod()));
+        .filter(_ -> !PodPhases.isEnded(source.pod()));
     if (address.isEmpty()) {
-      return List.of(Step.of(EGRESS, State.BROKEN, "The client " + Metadata.name(source.pod()) + " has no IPv"
+      return List.of(Step.of(EGRESS, State.BROKEN, "The client " + source.pod().name() + " has no IPv"
           + (isV6 ? 6 : 4) + " address").remedy("Choose a running pod.", Step.target("Pod", source.pod())));
     }
     var client = Party.of(address.get(), Optional.of(source.pod()), node(source), source.namespace());
@@ -86,7 +86,7 @@ final class PolicySteps {
         unreadable(INGRESS, facts.namespace(), facts).orElseGet(() -> fromClient(client, destinations, false)));
   }
 
-  private static Optional<Step> unreadable(String title, ServiceFacts.Namespace namespace, ServiceFacts facts) {
+  private static Optional<Step> unreadable(String title, ServiceFacts.NamespaceFacts namespace, ServiceFacts facts) {
     if (namespace.policies().isEmpty()) {
       return Optional.of(Step.forbidden(title, "networkpolicies", namespace.name()));
     }
@@ -107,8 +107,8 @@ final class PolicySteps {
           + " allows port " + number(closed.getFirst()) + ".", first(closed.getFirst().ingress()));
     }
     var peers = isolated.stream().map(each -> each.ingress().rulesFor(each.server(), each.port()).toList())
-        .filter(rules -> rules.stream().noneMatch(rule -> rule.path("from").isEmpty())).flatMap(List::stream).distinct()
-        .flatMap(rule -> rule.path("from").valueStream()).map(peer -> item("Allowed: " + Isolation.describe(peer)))
+        .filter(rules -> rules.stream().noneMatch(rule -> rule.peers().isEmpty())).flatMap(List::stream).distinct()
+        .flatMap(rule -> rule.peers().stream()).map(peer -> item("Allowed: " + Isolation.describe(peer)))
         .distinct().toList();
     return peers.isEmpty() ? Step.of(INGRESS, State.FINE, "NetworkPolicies allow all clients").with(policies)
         : Step.of(INGRESS, State.WARNING, "NetworkPolicies allow only some clients")
@@ -118,7 +118,7 @@ final class PolicySteps {
 
   private static Step fromClient(Party client, List<Destination> destinations, boolean isEgress) {
     var title = isEgress ? EGRESS : INGRESS;
-    var egress = Isolation.of(client, Direction.EGRESS);
+    var egress = Isolation.of(client, PolicyType.EGRESS);
     var policies = items(isEgress ? Stream.of(egress) : destinations.stream().map(Destination::ingress));
     if (policies.isEmpty()) {
       return Step.of(title, State.FINE, "No NetworkPolicy isolates the " + (isEgress ? "client" : "endpoints"));
@@ -162,7 +162,7 @@ final class PolicySteps {
 
   private static List<Item> items(Stream<Isolation> isolations) {
     return isolations.flatMap(isolation -> isolation.policies().stream().map(policy -> item("isolates the "
-        + (isolation.direction() == Direction.EGRESS ? "client" : "endpoints"), Step.target("NetworkPolicy", policy))))
+        + (isolation.direction() == PolicyType.EGRESS ? "client" : "endpoints"), Step.target("NetworkPolicy", policy))))
         .distinct().toList();
   }
 }

@@ -1,28 +1,34 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointPort;
 import java.util.List;
 
 /** A port of a Service, an EndpointSlice or a container. {@code name} may be empty. */
-record Port(String name, String protocol, int number) {
-  /** Of a Service or an EndpointSlice. */
-  static Port of(JsonNode port) {
-    return read(port, "port");
+record Port(String name, Protocol protocol, int number) {
+  Port {
+    protocol = protocol.orElse(Protocol.TCP);
+  }
+
+  static Port of(ServicePort port) {
+    return new Port(port.name(), port.protocol(), port.port());
+  }
+
+  static Port of(EndpointPort port) {
+    return new Port(port.name().orElse(""), port.protocol(), port.port().orElse(0));
   }
 
   /** The ports that a pod's containers declare. */
-  static List<Port> declared(JsonNode pod) {
-    return Containers.all(pod.path("spec")).stream().flatMap(container -> container.path("ports").valueStream())
-        .map(port -> read(port, "containerPort")).toList();
+  static List<Port> declared(Pod pod) {
+    return Containers.all(pod.spec()).stream().flatMap(container -> container.ports().stream())
+        .map(port -> new Port(port.name(), port.protocol(), port.containerPort())).toList();
   }
 
-  private static Port read(JsonNode port, String number) {
-    return new Port(port.path("name").asText(""), port.path("protocol").asText("TCP"), port.path(number).asInt());
-  }
-
-  boolean isNamed(String wanted, String wantedProtocol) {
-    return name.equals(wanted) && protocol.equals(wantedProtocol);
+  boolean isNamed(String wanted, Protocol wantedProtocol) {
+    return name.equals(wanted) && protocol == wantedProtocol;
   }
 
   @Override

@@ -4,15 +4,17 @@ import static dev.keelson.orchestrator.operations.diagnosis.service.Step.count;
 import static dev.keelson.orchestrator.operations.diagnosis.service.Step.item;
 import static dev.keelson.orchestrator.operations.diagnosis.service.Step.target;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.Item;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
-import dev.keelson.orchestrator.pod.PodPhase;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.Requirement;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodIP;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,9 +35,9 @@ final class SelectorSteps {
     if (facts.pods().isEmpty()) {
       return List.of(Step.forbidden(SELECTOR, "pods", facts.namespace().name()));
     }
-    var selector = LabelSelector.ofLabels(facts.spec().path("selector"));
-    var live = facts.pods().get().stream().filter(pod -> !PodPhase.isEnded(pod)).toList();
-    var matching = live.stream().filter(pod -> selector.matches(labels(pod))).toList();
+    var selector = LabelSelector.ofLabels(facts.spec().selector());
+    var live = facts.pods().get().stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
+    var matching = live.stream().filter(pod -> selector.matches(pod.metadata().labels())).toList();
     var misses = live.stream().flatMap(pod -> nearMiss(selector, pod, matching.isEmpty()).stream()).toList();
     if (matching.isEmpty()) {
       return List.of(Step.of(SELECTOR, State.BROKEN, "No pod matches the selector " + selector).with(misses)
@@ -47,25 +49,21 @@ final class SelectorSteps {
         .with(Stream.concat(items, misses.stream()).toList()), targetPorts(facts, matching));
   }
 
-  private static JsonNode labels(ObjectNode pod) {
-    return pod.path("metadata").path("labels");
-  }
-
-  private static String addresses(ObjectNode pod) {
-    return "has " + pod.path("status").path("podIPs").path(0).path("ip").asText("no address yet");
+  private static String addresses(Pod pod) {
+    return "has " + pod.status().podIPs().stream().map(PodIP::ip).findFirst().orElse("no address yet");
   }
 
   /**
    * A pod that fails one requirement. For a selector with a single requirement, that is every other pod; so one counts
    * only if nothing matches, and if it has the key, or the value under another key.
    */
-  private static Optional<Item> nearMiss(LabelSelector selector, ObjectNode pod, boolean nothingMatches) {
+  private static Optional<Item> nearMiss(LabelSelector selector, Pod pod, boolean nothingMatches) {
     var unmet = selector.requirements().stream()
-        .filter(each -> !new LabelSelector(List.of(each)).matches(labels(pod))).toList();
+        .filter(each -> !new LabelSelector(List.of(each)).matches(pod.metadata().labels())).toList();
     if (unmet.size() != 1) {
       return Optional.empty();
     }
-    var similar = similar(unmet.getFirst(), labels(pod));
+    var similar = similar(unmet.getFirst(), pod.metadata().labels());
     if (selector.requirements().size() == 1 && (!nothingMatches || similar.isEmpty())) {
       return Optional.empty();
     }
@@ -74,15 +72,15 @@ final class SelectorSteps {
         target("Pod", pod)));
   }
 
-  private static Optional<String> similar(Requirement wanted, JsonNode labels) {
-    return labels.has(wanted.key()) ? Optional.of(wanted.key() + "=" + labels.path(wanted.key()).asText())
-        : labels.propertyStream().filter(label -> wanted.values().contains(label.getValue().asText())).findFirst()
-            .map(label -> label.getKey() + "=" + label.getValue().asText());
+  private static Optional<String> similar(Requirement wanted, Map<String, String> labels) {
+    return labels.containsKey(wanted.key()) ? Optional.of(wanted.key() + "=" + labels.get(wanted.key()))
+        : labels.entrySet().stream().filter(label -> wanted.values().contains(label.getValue())).findFirst()
+            .map(label -> label.getKey() + "=" + label.getValue());
   }
 
-  private static Step targetPorts(ServiceFacts facts, List<ObjectNode> pods) {
+  private static Step targetPorts(ServiceFacts facts, List<Pod> pods) {
     var declared = pods.stream().map(Port::declared).toList();
-    var steps = facts.spec().path("ports").valueStream().map(port -> targetPort(facts, port, declared)).toList();
+    var steps = facts.spec().ports().stream().map(port -> targetPort(facts, port, declared)).toList();
     if (steps.size() <= 1) {
       return steps.isEmpty() ? Step.of(PORTS, State.FINE, "The Service has no ports") : steps.getFirst();
     }
@@ -91,19 +89,19 @@ final class SelectorSteps {
         .with(steps.stream().map(step -> item(step.summary())).toList());
   }
 
-  private static Step targetPort(ServiceFacts facts, JsonNode port, List<List<Port>> declared) {
-    var target = port.path("targetPort");
+  private static Step targetPort(ServiceFacts facts, ServicePort port, List<List<Port>> declared) {
+    var target = port.targetPort();
     var protocol = Port.of(port).protocol();
-    var wanted = target.asText() + "/" + protocol;
-    long having = declared.stream().filter(ports -> ports.stream().anyMatch(each -> target.isTextual()
-        ? each.isNamed(target.asText(), protocol)
-        : each.number() == target.asInt() && each.protocol().equals(protocol))).count();
+    var wanted = target + "/" + protocol;
+    long having = declared.stream().filter(ports -> ports.stream().anyMatch(each -> target.isText()
+        ? each.isNamed(target.toString(), protocol)
+        : each.number() == target.intValue() && each.protocol() == protocol)).count();
     if (having == declared.size()) {
       return Step.of(PORTS, State.FINE, "The pods declare port " + wanted);
     }
     var others = declared.stream().flatMap(List::stream).distinct().map(Port::toString)
         .collect(Collectors.joining(", "));
-    if (target.isTextual()) {
+    if (target.isText()) {
       return Step.of(PORTS, having == 0 ? State.BROKEN : State.WARNING, (having == 0 ? "No pod has"
           : "Only " + having + " of " + declared.size() + " pods have") + " a port named " + wanted)
           .remedy("Give a container port this name, or change the targetPort"

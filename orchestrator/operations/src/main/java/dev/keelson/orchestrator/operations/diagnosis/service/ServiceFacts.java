@@ -1,17 +1,24 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Remedy.Target;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.core.v1.ServiceSpec;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -21,36 +28,40 @@ import java.util.function.Supplier;
  * @param pods all of the Service's namespace
  * @param source the client, if the user has chosen one
  */
-public record ServiceFacts(ObjectNode service, Optional<List<ObjectNode>> pods, Optional<List<ObjectNode>> slices,
-    Namespace namespace, Optional<Source> source) {
+public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<List<EndpointSlice>> slices,
+    NamespaceFacts namespace, Optional<Source> source) {
   /** What network policies need of a namespace. */
-  public record Namespace(String name, Optional<JsonNode> labels, Optional<List<ObjectNode>> policies) {}
+  public record NamespaceFacts(
+      String name, Optional<Map<String, String>> labels, Optional<List<NetworkPolicy>> policies) {}
 
   /** A client pod. */
-  public record Source(ObjectNode pod, Namespace namespace) {}
+  public record Source(Pod pod, NamespaceFacts namespace) {}
 
   /** {@code client} has the user's permissions. */
-  public static ServiceFacts read(ApiClient client, ObjectNode service, Optional<ObjectNode> source) {
-    var home = namespace(client, Metadata.namespace(service));
-    var slices = new Selection(home.name(), "kubernetes.io/service-name=" + Metadata.name(service), "");
+  public static ServiceFacts read(ApiClient client, Service service, Optional<Pod> source) {
+    var home = namespace(client, service.namespace());
+    var slices = new Selection(home.name(), "kubernetes.io/service-name=" + service.name(), "");
     return new ServiceFacts(service,
-        ifAllowed(() -> client.list(ResourceTypes.PODS, Selection.of(home.name()), ServiceFacts::trim).items()),
-        ifAllowed(() -> client.list(ResourceTypes.ENDPOINT_SLICES, slices).items()), home,
+        ifAllowed(() -> client.list(Pod.TYPE, Selection.of(home.name()), ServiceFacts::trim)),
+        ifAllowed(() -> client.list(EndpointSlice.TYPE, slices)), home,
         source.map(pod -> new Source(pod,
-            Metadata.namespace(pod).equals(home.name()) ? home : namespace(client, Metadata.namespace(pod)))));
+            pod.namespace().equals(home.name()) ? home : namespace(client, pod.namespace()))));
   }
 
-  private static Namespace namespace(ApiClient client, String name) {
-    return new Namespace(name,
-        ifAllowed(() -> client.get(ResourceTypes.NAMESPACES, ObjectKey.of(name)).path("metadata").path("labels")),
-        ifAllowed(() -> client.list(ResourceTypes.NETWORK_POLICIES, Selection.of(name)).items()));
+  private static NamespaceFacts namespace(ApiClient client, String name) {
+    return new NamespaceFacts(name,
+        ifAllowed(() -> client.get(Namespace.TYPE, ObjectKey.of(name)).metadata().labels()),
+        ifAllowed(() -> client.list(NetworkPolicy.TYPE, Selection.of(name))));
   }
 
-  private static void trim(ObjectNode pod) {
-    Metadata.of(pod).retain("name", "namespace", "labels", "deletionTimestamp");
-    pod.withObjectProperty("spec").retain("nodeName", "hostNetwork", "containers", "initContainers");
-    Containers.all(pod.path("spec")).forEach(container -> container.retain("ports", "restartPolicy"));
-    pod.withObjectProperty("status").retain("phase", "podIPs");
+  private static void trim(Pod pod) {
+    pod.editMetadata().tree().retain(ObjectMeta.NAME_FIELD, ObjectMeta.NAMESPACE_FIELD, ObjectMeta.LABELS_FIELD,
+        ObjectMeta.DELETION_TIMESTAMP_FIELD);
+    pod.editSpec().tree().retain(PodSpec.NODE_NAME_FIELD, PodSpec.HOST_NETWORK_FIELD, PodSpec.CONTAINERS_FIELD,
+        PodSpec.INIT_CONTAINERS_FIELD);
+    Containers.all(pod.spec())
+        .forEach(container -> container.tree().retain(Container.PORTS_FIELD, Container.RESTART_POLICY_FIELD));
+    pod.editStatus().tree().retain(PodStatus.PHASE_FIELD, PodStatus.POD_IPS_FIELD);
   }
 
   private static <T> Optional<T> ifAllowed(Supplier<T> read) {
@@ -64,8 +75,8 @@ public record ServiceFacts(ObjectNode service, Optional<List<ObjectNode>> pods, 
     }
   }
 
-  JsonNode spec() {
-    return service.path("spec");
+  ServiceSpec spec() {
+    return service.spec();
   }
 
   Target target() {
@@ -73,10 +84,10 @@ public record ServiceFacts(ObjectNode service, Optional<List<ObjectNode>> pods, 
   }
 
   boolean isHeadless() {
-    return spec().path("clusterIP").asText("").equals("None");
+    return spec().clusterIP().equals("None");
   }
 
   boolean hasSelector() {
-    return !spec().path("selector").isEmpty();
+    return !spec().selector().isEmpty();
   }
 }

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Remedy;
 import dev.keelson.orchestrator.status.Remedy.Target;
+import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,8 +43,8 @@ public record Step(String title, State state, String summary, List<Item> items, 
     return new Item(clip(text), List.of(targets));
   }
 
-  static Target target(String kind, JsonNode object) {
-    return new Target(kind, Metadata.namespace(object), Metadata.name(object));
+  static Target target(String kind, ApiObject object) {
+    return new Target(kind, object.namespace(), object.name());
   }
 
   static String count(long number, String noun) {

@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts.Namespace;
+import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts.NamespaceFacts;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts.Source;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.Item;
-import dev.keelson.orchestrator.value.ClusterNetwork;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
+import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -20,28 +25,28 @@ final class PacketPathTest {
   private final ObjectNode service = Yaml.object("""
       {metadata: {name: web, namespace: shop}, spec: {clusterIP: 10.96.0.5, clusterIPs: [10.96.0.5], ipFamilies: [IPv4],
        selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}}""");
-  private final ObjectNode web = pod("shop", "web", "10.1.0.2", "n1");
+  private final Pod web = pod("shop", "web", "10.1.0.2", "n1");
   private final ObjectNode slice = Yaml.object("""
       {metadata: {name: web-1}, addressType: IPv4, ports: [{port: 8080}],
        endpoints: [{addresses: [10.1.0.2], nodeName: n1}]}""");
-  private final List<ObjectNode> policies = new ArrayList<>();
+  private final List<NetworkPolicy> policies = new ArrayList<>();
   private Optional<Source> source = Optional.empty();
   private ClusterNetwork network = ClusterNetwork.DEFAULT;
 
-  private static ObjectNode pod(String namespace, String app, String address, String node) {
-    return Yaml.object("""
+  private static Pod pod(String namespace, String app, String address, String node) {
+    return Pod.of(Yaml.object("""
         {metadata: {name: %2$s, namespace: %1$s, labels: {app: %2$s}}, status: {phase: Running, podIPs: [{ip: %3$s}]},
          spec: {nodeName: %4$s, containers: [{ports: [{name: http, containerPort: 8080}]}]}}
-        """.formatted(namespace, app, address, node));
+        """.formatted(namespace, app, address, node)));
   }
 
-  private Namespace shop() {
-    return new Namespace("shop", Optional.of(Yaml.node("{team: blue}")), Optional.of(policies));
+  private NamespaceFacts shop() {
+    return new NamespaceFacts("shop", Optional.of(Map.of("team", "blue")), Optional.of(policies));
   }
 
   private PacketPath path() {
-    return PacketPath.of(
-        new ServiceFacts(service, Optional.of(List.of(web)), Optional.of(List.of(slice)), shop(), source), network);
+    return PacketPath.of(new ServiceFacts(Service.of(service), Optional.of(List.of(web)),
+        Optional.of(List.of(EndpointSlice.of(slice))), shop(), source), network);
   }
 
   private String verdict() {
@@ -54,7 +59,7 @@ final class PacketPathTest {
 
   private void policy(String spec) {
     policies.clear();
-    policies.add(Yaml.object("{metadata: {name: only, namespace: shop}, spec: " + spec + "}"));
+    policies.add(NetworkPolicy.of(Yaml.object("{metadata: {name: only, namespace: shop}, spec: " + spec + "}")));
   }
 
   private void from(String app, String address) {
@@ -137,10 +142,10 @@ final class PacketPathTest {
     assertEquals(Step.State.BROKEN, withIngress("{from: [{ipBlock: {cidr: 10.1.0.0/16, except: [10.1.1.0/24]}}]}"));
     var guest = pod("other", "shell", "10.1.1.3", "n2");
     var blue = "{from: [{namespaceSelector: {matchLabels: {team: blue}}}]}";
-    source = Optional.of(new Source(guest, new Namespace("other", shop().labels(), Optional.of(List.of()))));
+    source = Optional.of(new Source(guest, new NamespaceFacts("other", shop().labels(), Optional.of(List.of()))));
     assertEquals(Step.State.BROKEN, withIngress("{from: [{podSelector: {}}]}"));
     assertEquals(Step.State.FINE, withIngress(blue));
-    source = Optional.of(new Source(guest, new Namespace("other", Optional.empty(), Optional.of(List.of()))));
+    source = Optional.of(new Source(guest, new NamespaceFacts("other", Optional.empty(), Optional.of(List.of()))));
     assertEquals(Step.State.UNKNOWN, withIngress(blue));
   }
 

@@ -1,14 +1,13 @@
 package dev.keelson.orchestrator.scheduler.plugin.device;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cel.Budget;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.scheduler.snapshot.device.Device;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
+import dev.keelson.orchestrator.scheduler.snapshot.device.PoolDevice;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Usage;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,7 +31,7 @@ final class Allocator {
   private final Selectors selectors;
   private final Usage usage;
   private final Budget budget = new Budget(Budget.RULES);
-  private final List<ObjectNode> claims;
+  private final List<ResourceClaim> claims;
   private final InstantSource clock;
 
   /** Of the search on one node; zero for none. */
@@ -54,20 +53,20 @@ final class Allocator {
   private record Candidates(List<Pick> picks, Optional<Unallocatable> failure) {}
 
   /** Throws an {@link Unallocatable} if no node could satisfy the claims. */
-  Allocator(List<ObjectNode> claims, DeviceObjects objects, Duration timeout) {
+  Allocator(List<ResourceClaim> claims, DeviceObjects objects, Duration timeout) {
     this.clock = objects.clock();
     this.timeout = timeout;
     this.claims = claims;
     var classes = objects.classes();
     for (int i = 0; i < claims.size(); i++) {
       long least = 0;
-      for (var request : claims.get(i).path("spec").path("devices").path("requests")) {
+      for (var request : claims.get(i).spec().devices().requests()) {
         var alternatives = Request.alternatives(request, classes);
         needs.add(new Need(i, alternatives));
         least += alternatives.stream().mapToLong(each -> Math.min(each.count(), Integer.MAX_VALUE)).min().orElseThrow();
       }
       if (least > RESULTS_MAX) {
-        throw new Unallocatable("claim " + Metadata.name(claims.get(i)) + ": number of requested devices " + least
+        throw new Unallocatable("claim " + claims.get(i).name() + ": number of requested devices " + least
             + " exceeds the claim limit of " + RESULTS_MAX);
       }
     }
@@ -104,14 +103,14 @@ final class Allocator {
   /** On one node. */
   private final class Search {
     private final NodeFacts node;
-    private final List<Device> devices;
+    private final List<PoolDevice> devices;
     private final Instant deadline = timeout.isZero() ? Instant.MAX : clock.instant().plus(timeout);
     private final int stepsMax = Math.min(steps + NODE_STEPS_MAX, STEPS_MAX);
     private final List<List<Pick>> chosen = claims.stream().<List<Pick>>map(_ -> new ArrayList<>()).toList();
     private final IdentityHashMap<Request, Candidates> known = new IdentityHashMap<>();
 
     /** What was open before the search took any. */
-    private final Set<Device> open;
+    private final Set<PoolDevice> open;
 
     Search(NodeFacts node) {
       this.node = node;
@@ -126,7 +125,7 @@ final class Allocator {
       var suitable = plain.stream().flatMap(request -> candidates(request).picks().stream()).map(Pick::device)
           .collect(Collectors.toSet());
       return suitable.size() >= plain.stream().mapToLong(Request::count).sum()
-          || suitable.stream().anyMatch(Device::isShareable)
+          || suitable.stream().anyMatch(PoolDevice::isShareable)
           || plain.stream().anyMatch(request -> candidates(request).failure().isPresent());
     }
 
@@ -157,7 +156,7 @@ final class Allocator {
       }
       int claim = needs.get(index).claim();
       var picks = chosen.get(claim);
-      var constraints = claims.get(claim).path("spec").path("devices").path("constraints");
+      var constraints = claims.get(claim).spec().devices().constraints();
       int before = picks.size();
       for (int i = from; i + missing <= candidates.size(); i++) {
         step();

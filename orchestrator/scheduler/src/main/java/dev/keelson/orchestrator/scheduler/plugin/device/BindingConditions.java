@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.scheduler.plugin.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceId;
+import dev.keelson.orchestrator.types.meta.v1.Condition;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 
 /** What the drivers have reported on the devices of an allocation that must be prepared before a pod is bound. */
 public enum BindingConditions {
@@ -9,19 +10,17 @@ public enum BindingConditions {
   PENDING,
   FAILED;
 
-  public static BindingConditions of(JsonNode claim) {
+  public static BindingConditions of(ResourceClaim claim) {
     var state = MET;
-    for (var result : claim.path("status").path("allocation").path("devices").path("results")) {
-      var holding = claim.path("status").path("devices").valueStream()
+    for (var result : claim.status().allocation().devices().results()) {
+      var holding = claim.status().devices().stream()
           .filter(device -> DeviceId.of(device).equals(DeviceId.of(result))
-              && device.path("shareID").equals(result.path("shareID")))
-          .flatMap(device -> device.path("conditions").valueStream())
-          .filter(condition -> condition.path("status").asText().equals("True"))
-          .map(condition -> condition.path("type")).toList();
-      if (result.path("bindingFailureConditions").valueStream().anyMatch(holding::contains)) {
+              && device.shareID().equals(result.shareID()))
+          .flatMap(device -> device.conditions().stream()).filter(Condition::isTrue).map(Condition::type).toList();
+      if (result.bindingFailureConditions().stream().anyMatch(holding::contains)) {
         return FAILED;
       }
-      if (!result.path("bindingConditions").valueStream().allMatch(holding::contains)) {
+      if (!result.bindingConditions().stream().allMatch(holding::contains)) {
         state = PENDING;
       }
     }

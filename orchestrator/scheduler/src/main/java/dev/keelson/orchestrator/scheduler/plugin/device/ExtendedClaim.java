@@ -1,17 +1,22 @@
 package dev.keelson.orchestrator.scheduler.plugin.device;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.scheduler.snapshot.ExtendedRequests.Item;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.device.ClassResources;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import dev.keelson.orchestrator.types.core.v1.ContainerExtendedResourceRequest;
+import dev.keelson.orchestrator.types.core.v1.PodExtendedResourceClaimStatus;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.types.resource.v1.DeviceAllocationMode;
+import dev.keelson.orchestrator.types.resource.v1.DeviceRequest;
+import dev.keelson.orchestrator.types.resource.v1.ExactDeviceRequest;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.view.ListView;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,7 +27,7 @@ import java.util.Optional;
  * @param object to create
  * @param mappings of containers and resources to its requests, for the pod's status
  */
-public record ExtendedClaim(ObjectNode object, ArrayNode mappings) {
+public record ExtendedClaim(ResourceClaim object, ListView<ContainerExtendedResourceRequest> mappings) {
   private static final int POD_NAME_MAX = 200;
 
   /** The names of the classes by resource, for the resources that the pod requests. */
@@ -47,28 +52,31 @@ public record ExtendedClaim(ObjectNode object, ArrayNode mappings) {
     if (classes.isEmpty()) {
       return Optional.empty();
     }
-    var object = JsonNodeFactory.instance.objectNode();
-    var requests = object.putObject("spec").putObject("devices").putArray("requests");
-    var mappings = object.arrayNode();
+    var object = ResourceClaim.empty();
+    var requests = object.editSpec().editDevices().editRequests();
+    var mappings = PodExtendedResourceClaimStatus.empty().editRequestMappings();
     var later = new LinkedHashMap<String, Item>();
     // From the last container, because an init container uses the devices of those that start after it.
     for (var item : pod.demand().extended().items().reversed()) {
       var deviceClass = classes.get(item.resource());
-      long missing = deviceClass == null ? 0 : item.count() - (item.stays() ? 0 : reuse(item, later, mappings));
+      if (deviceClass == null) {
+        continue;
+      }
+      long missing = item.count() - (item.stays() ? 0 : reuse(item, later, mappings));
       if (missing > 0) {
         var name = "container-" + item.position() + "-request-" + requests.size();
-        requests.addObject().put("name", name).putObject("exactly").put("deviceClassName", deviceClass)
-            .put("allocationMode", "ExactCount").put("count", missing);
+        requests.add(DeviceRequest.empty().setName(name).setExactly(ExactDeviceRequest.empty()
+            .setDeviceClassName(deviceClass).setAllocationMode(DeviceAllocationMode.EXACT_COUNT).setCount(missing)));
         later.put(name, new Item(item.container(), item.position(), item.stays(), item.resource(), missing));
         map(item, name, mappings);
       }
     }
-    describe(object, pod, Integer.toHexString((pod.uid() + requests + mappings).hashCode()));
+    describe(object, pod, Integer.toHexString((pod.uid() + requests.json() + mappings.json()).hashCode()));
     return Optional.of(new ExtendedClaim(object, mappings));
   }
 
   /** Maps whole requests until they suffice, and returns the number of their devices. */
-  private static long reuse(Item item, Map<String, Item> requests, ArrayNode mappings) {
+  private static long reuse(Item item, Map<String, Item> requests, List<ContainerExtendedResourceRequest> mappings) {
     long count = 0;
     for (var request : requests.entrySet()) {
       if (count < item.count() && request.getValue().resource().equals(item.resource())) {
@@ -79,22 +87,22 @@ public record ExtendedClaim(ObjectNode object, ArrayNode mappings) {
     return count;
   }
 
-  private static void map(Item item, String request, ArrayNode mappings) {
-    mappings.addObject().put("containerName", item.container()).put("resourceName", item.resource())
-        .put("requestName", request);
+  private static void map(Item item, String request, List<ContainerExtendedResourceRequest> mappings) {
+    mappings.add(ContainerExtendedResourceRequest.empty().setContainerName(item.container())
+        .setResourceName(item.resource()).setRequestName(request));
   }
 
-  private static void describe(ObjectNode claim, PodInfo pod, String hash) {
+  private static void describe(ResourceClaim claim, PodInfo pod, String hash) {
     var podName = pod.id().name();
     var prefix = podName.substring(0, Math.min(podName.length(), POD_NAME_MAX)).replaceFirst("\\.$", "");
-    var metadata = claim.putObject("metadata").put("namespace", pod.id().namespace())
-        .put("name", prefix + "-extended-resources-" + hash);
-    metadata.putObject("annotations").put(PodClaims.EXTENDED_ANNOTATION, "true");
-    metadata.putArray("ownerReferences").addObject().put("apiVersion", "v1").put("kind", "Pod").put("name", podName)
-        .put("uid", pod.uid()).put("controller", true);
+    var metadata = claim.editMetadata().setNamespace(pod.id().namespace())
+        .setName(prefix + "-extended-resources-" + hash);
+    metadata.editAnnotations().put(PodClaims.EXTENDED_ANNOTATION, "true");
+    metadata.editOwnerReferences().add(OwnerReference.empty().setApiVersion("v1").setKind("Pod").setName(podName)
+        .setUid(pod.uid()).setController(true));
   }
 
   public String name() {
-    return Metadata.name(object);
+    return object.name();
   }
 }

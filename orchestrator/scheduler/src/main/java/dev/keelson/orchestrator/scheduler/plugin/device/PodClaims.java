@@ -1,13 +1,12 @@
 package dev.keelson.orchestrator.scheduler.plugin.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Reach;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ public final class PodClaims {
   public static final String TOO_FEW = "cannot allocate all claims";
 
   private final List<Allocated> allocated = new ArrayList<>();
-  private final List<ObjectNode> pending = new ArrayList<>();
+  private final List<ResourceClaim> pending = new ArrayList<>();
   private final Optional<Allocator> allocator;
 
   /** Only the first is shown: the others may differ from node to node, and would make the message long. */
@@ -37,9 +36,9 @@ public final class PodClaims {
    *
    * @param allocation to write; empty if the claim has one
    */
-  public record Reservation(ObjectNode claim, Optional<ObjectNode> allocation) {}
+  public record Reservation(ResourceClaim claim, Optional<AllocationResult> allocation) {}
 
-  private record Allocated(ObjectNode claim, Reach reach, boolean failed) {
+  private record Allocated(ResourceClaim claim, Reach reach, boolean failed) {
     boolean isAvailableOn(NodeFacts node) {
       return !failed && reach.includes(node);
     }
@@ -57,12 +56,12 @@ public final class PodClaims {
     extended.filter(_ -> stored.isEmpty()).map(ExtendedClaim::object).ifPresent(pending::add);
     for (var wanted : Stream.concat(pod.demand().devices().stream(), stored.stream()).toList()) {
       var claim = claim(pod, wanted, objects);
-      var status = claim.path("status");
-      if (status.has("allocation")) {
-        if (status.path("reservedFor").size() >= RESERVED_MAX && !isReservedFor(claim, pod)) {
+      var status = claim.status();
+      if (status.hasAllocation()) {
+        if (status.reservedFor().size() >= RESERVED_MAX && !isReservedFor(claim, pod)) {
           throw new Unallocatable("resourceclaim in use");
         }
-        allocated.add(new Allocated(claim, Reach.of(status.path("allocation")),
+        allocated.add(new Allocated(claim, Reach.of(Optional.empty(), status.allocation().nodeSelector()),
             BindingConditions.of(claim) == BindingConditions.FAILED));
       } else if (objects.isBeingAllocated(claim)) {
         throw new Unallocatable("resource claim " + pod.id().namespace() + "/" + wanted.name()
@@ -86,31 +85,30 @@ public final class PodClaims {
         needed -> new PodClaims(pod, objects, filterTimeout, ExtendedClaim.of(pod, needed)));
   }
 
-  private static ObjectNode claim(PodInfo pod, PodDemand.DeviceClaim wanted, DeviceObjects objects) {
+  private static ResourceClaim claim(PodInfo pod, PodDemand.DeviceClaim wanted, DeviceObjects objects) {
     if (wanted.name().isEmpty()) {
       throw new Unallocatable("pod \"" + pod.id().path() + "\": ResourceClaim not created yet");
     }
     var claim = objects.resourceClaim(pod.id().namespace(), wanted.name()).orElseThrow(() ->
         new Unallocatable("could not find ResourceClaim \"" + pod.id().namespace() + "/" + wanted.name() + "\""));
-    if (Metadata.isDeleting(claim)) {
+    if (claim.isDeleting()) {
       throw new Unallocatable("resourceclaim \"" + wanted.name() + "\" is being deleted");
     }
-    if (wanted.generated() && claim.path("metadata").path("ownerReferences").valueStream()
-        .noneMatch(owner -> owner.path("controller").asBoolean() && owner.path("uid").asText().equals(pod.uid()))) {
+    if (wanted.generated() && claim.metadata().ownerReferences().stream()
+        .noneMatch(owner -> owner.controller().orElse(false) && owner.uid().equals(pod.uid()))) {
       throw new Unallocatable("ResourceClaim " + pod.id().namespace() + "/" + wanted.name()
           + " was not created for pod " + pod.id().path() + " (pod is not owner)");
     }
     return claim;
   }
 
-  public static boolean isReservedFor(JsonNode claim, PodInfo pod) {
-    return claim.path("status").path("reservedFor").valueStream()
-        .anyMatch(consumer -> consumer.path("uid").asText().equals(pod.uid()));
+  public static boolean isReservedFor(ResourceClaim claim, PodInfo pod) {
+    return claim.status().reservedFor().stream().anyMatch(consumer -> consumer.uid().equals(pod.uid()));
   }
 
   /** Whether nothing but this pod would lose the claim's devices. */
-  public static boolean isOnlyFor(JsonNode claim, PodInfo pod) {
-    return claim.path("status").path("reservedFor").size() == (isReservedFor(claim, pod) ? 1 : 0);
+  public static boolean isOnlyFor(ResourceClaim claim, PodInfo pod) {
+    return claim.status().reservedFor().size() == (isReservedFor(claim, pod) ? 1 : 0);
   }
 
   /** What has to be written before the pod is bound to the node; empty if it does not fit there (any more). */
@@ -128,7 +126,7 @@ public final class PodClaims {
       allocated.forEach(each -> all.add(new Reservation(each.claim(), Optional.empty())));
       for (int i = 0; i < pending.size(); i++) {
         all.add(new Reservation(pending.get(i),
-            Optional.of(AllocationResult.of(pending.get(i), picks.get(i), node.name()))));
+            Optional.of(Allocations.of(pending.get(i), picks.get(i), node.name()))));
       }
       return all;
     });
@@ -139,7 +137,7 @@ public final class PodClaims {
    *
    * @param nodes that passed the filters before this plugin
    */
-  public static Optional<ObjectNode> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
+  public static Optional<ResourceClaim> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
     try {
       var claims = byNode(pod, objects, Duration.ZERO);
       return nodes.stream().flatMap(node -> claims.apply(node).allocated.stream()

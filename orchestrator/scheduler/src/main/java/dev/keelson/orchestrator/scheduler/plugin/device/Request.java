@@ -1,16 +1,20 @@
 package dev.keelson.orchestrator.scheduler.plugin.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
-import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.scheduler.snapshot.device.Device;
+import dev.keelson.orchestrator.scheduler.snapshot.device.PoolDevice;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
+import dev.keelson.orchestrator.types.resource.v1.DeviceAllocationMode;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.DeviceRequest;
+import dev.keelson.orchestrator.types.resource.v1.DeviceSelector;
+import dev.keelson.orchestrator.types.resource.v1.DeviceTaint;
+import dev.keelson.orchestrator.types.resource.v1.DeviceTaintEffect;
+import dev.keelson.orchestrator.types.resource.v1.DeviceToleration;
+import dev.keelson.orchestrator.types.resource.v1.DeviceTolerationOperator;
+import dev.keelson.orchestrator.types.resource.v1.ExactDeviceRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * One way to satisfy a request of a claim: the request itself, or one of its {@code firstAvailable}.
@@ -18,63 +22,63 @@ import java.util.stream.Stream;
  * @param parent the name of the request
  * @param name as results have it: {@code request} or {@code request/subrequest}
  * @param rank among the alternatives; 0 is the preferred one
+ * @param fields also those of a subrequest, which has the same ones except for adminAccess
  */
-record Request(String parent, String name, int rank, JsonNode fields, ObjectNode deviceClass) {
+record Request(String parent, String name, int rank, ExactDeviceRequest fields, DeviceClass deviceClass) {
   /** The alternatives for a request, in their order. */
-  static List<Request> alternatives(JsonNode request, List<ObjectNode> classes) {
-    var parent = request.path("name").asText();
-    if (request.has("exactly")) {
-      return List.of(of(parent, parent, 0, request.path("exactly"), classes));
+  static List<Request> alternatives(DeviceRequest request, List<DeviceClass> classes) {
+    var parent = request.name();
+    if (request.hasExactly()) {
+      return List.of(of(parent, parent, 0, request.exactly(), classes));
     }
     var all = new ArrayList<Request>();
-    request.path("firstAvailable").forEach(each ->
-        all.add(of(parent, parent + "/" + each.path("name").asText(), all.size(), each, classes)));
+    request.firstAvailable().forEach(each ->
+        all.add(of(parent, parent + "/" + each.name(), all.size(), ExactDeviceRequest.of(each.json()), classes)));
     if (all.isEmpty()) {
       throw new Unallocatable("request " + parent + ": unknown request type");
     }
     return all;
   }
 
-  private static Request of(String parent, String name, int rank, JsonNode fields, List<ObjectNode> classes) {
-    var mode = fields.path("allocationMode").asText("ExactCount");
-    if (!mode.equals("ExactCount") && !mode.equals("All")) {
-      throw new Unallocatable("request " + name + ": unsupported count mode " + mode);
+  private static Request of(
+      String parent, String name, int rank, ExactDeviceRequest fields, List<DeviceClass> classes) {
+    if (fields.allocationMode() == DeviceAllocationMode.UNRECOGNIZED) {
+      throw new Unallocatable("request " + name + ": unsupported count mode " + fields.allocationModeText());
     }
-    var wanted = fields.path("deviceClassName").asText();
-    return new Request(parent, name, rank, fields, classes.stream().filter(each -> Metadata.name(each).equals(wanted))
+    var wanted = fields.deviceClassName();
+    return new Request(parent, name, rank, fields, classes.stream().filter(each -> each.name().equals(wanted))
         .findFirst()
         .orElseThrow(() -> new Unallocatable("request " + name + ": device class " + wanted + " does not exist")));
   }
 
   boolean isForAll() {
-    return fields.path("allocationMode").asText().equals("All");
+    return fields.allocationMode() == DeviceAllocationMode.ALL;
   }
 
   long count() {
-    return fields.path("count").asLong(1);
+    return fields.hasCount() ? fields.count() : 1;
   }
 
   boolean isAdmin() {
-    return fields.path("adminAccess").asBoolean();
+    return fields.adminAccess().orElse(false);
   }
 
-  /** Whether a constraint or a configuration of the claim is about this request. */
-  boolean isSubjectTo(JsonNode entry) {
-    var names = entry.path("requests");
-    return names.isEmpty()
-        || names.valueStream().map(JsonNode::asText).anyMatch(each -> each.equals(name) || each.equals(parent));
+  /** Whether the {@code requests} of a constraint or a configuration include this one. Empty means all. */
+  boolean isAmong(List<String> requests) {
+    return requests.isEmpty() || requests.contains(name) || requests.contains(parent);
   }
 
-  boolean selects(Device device, Selectors selectors, Budget budget) {
-    return selects(deviceClass.path("spec"), "class " + Metadata.name(deviceClass), device, selectors, budget)
-        && selects(fields, "request " + name, device, selectors, budget);
+  boolean selects(PoolDevice device, Selectors selectors, Budget budget) {
+    return selects(deviceClass.spec().selectors(), "class " + deviceClass.name(), device, selectors, budget)
+        && selects(fields.selectors(), "request " + name, device, selectors, budget);
   }
 
-  private static boolean selects(JsonNode holder, String source, Device device, Selectors selectors, Budget budget) {
+  private static boolean selects(
+      List<DeviceSelector> all, String source, PoolDevice device, Selectors selectors, Budget budget) {
     int index = 0;
     try {
-      for (var selector : holder.path("selectors")) {
-        if (!selectors.matches(selector.path("cel").path("expression").asText(), device, budget)) {
+      for (var selector : all) {
+        if (!selectors.matches(selector.cel().expression(), device, budget)) {
           return false;
         }
         index++;
@@ -86,16 +90,16 @@ record Request(String parent, String name, int rank, JsonNode fields, ObjectNode
     }
   }
 
-  boolean tolerates(Device device) {
-    return device.fields().path("taints").valueStream()
-        .filter(taint -> Set.of("NoSchedule", "NoExecute").contains(taint.path("effect").asText()))
-        .allMatch(taint -> fields.path("tolerations").valueStream().anyMatch(each -> tolerates(each, taint)));
+  boolean tolerates(PoolDevice device) {
+    return device.fields().taints().stream()
+        .filter(taint -> taint.effect() == DeviceTaintEffect.NO_SCHEDULE
+            || taint.effect() == DeviceTaintEffect.NO_EXECUTE)
+        .allMatch(taint -> fields.tolerations().stream().anyMatch(each -> tolerates(each, taint)));
   }
 
-  private static boolean tolerates(JsonNode toleration, JsonNode taint) {
-    return Stream.of("effect", "key").allMatch(field ->
-            toleration.path(field).asText().isEmpty() || toleration.path(field).equals(taint.path(field)))
-        && (toleration.path("operator").asText().equals("Exists")
-            || toleration.path("value").asText().equals(taint.path("value").asText()));
+  private static boolean tolerates(DeviceToleration toleration, DeviceTaint taint) {
+    return (toleration.effect() == DeviceTaintEffect.UNSET || toleration.effect() == taint.effect())
+        && (toleration.key().isEmpty() || toleration.key().equals(taint.key()))
+        && (toleration.operator() == DeviceTolerationOperator.EXISTS || toleration.value().equals(taint.value()));
   }
 }

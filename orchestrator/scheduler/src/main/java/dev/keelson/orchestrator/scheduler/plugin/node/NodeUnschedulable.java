@@ -7,12 +7,13 @@ import dev.keelson.orchestrator.scheduler.plugin.Preparation;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import java.util.Optional;
 
 /** Rejects cordoned nodes unless the pod tolerates that. */
 public final class NodeUnschedulable implements Filter {
   private static final Taint CORDON =
-      new Taint("node.kubernetes.io/unschedulable", "", Taint.Effect.NO_SCHEDULE);
+      new Taint("node.kubernetes.io/unschedulable", "", TaintEffect.NO_SCHEDULE);
   private static final Optional<FilterFailure> CORDONED
       = Optional.of(FilterFailure.unresolvable("node(s) were unschedulable"));
 

@@ -1,11 +1,15 @@
 package dev.keelson.orchestrator.scheduler.snapshot.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.resource.v1.AllocatedDeviceStatus;
+import dev.keelson.orchestrator.types.resource.v1.DeviceRequestAllocationResult;
 
 /** Identifies a device in the cluster. */
 public record DeviceId(String driver, String pool, String name) {
-  /** Of an item of an allocation's results, or of a claim's {@code status.devices}. */
-  public static DeviceId of(JsonNode result) {
-    return new DeviceId(result.path("driver").asText(), result.path("pool").asText(), result.path("device").asText());
+  public static DeviceId of(DeviceRequestAllocationResult result) {
+    return new DeviceId(result.driver(), result.pool(), result.device());
+  }
+
+  public static DeviceId of(AllocatedDeviceStatus status) {
+    return new DeviceId(status.driver(), status.pool(), status.device());
   }
 }

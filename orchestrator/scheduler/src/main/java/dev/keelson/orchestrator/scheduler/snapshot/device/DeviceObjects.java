@@ -1,22 +1,23 @@
 package dev.keelson.orchestrator.scheduler.snapshot.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
 /** Provides the objects of dynamic resource allocation in their current state. They must not be changed. */
 public interface DeviceObjects {
-  Optional<ObjectNode> resourceClaim(String namespace, String name);
+  Optional<ResourceClaim> resourceClaim(String namespace, String name);
 
   /** Whether the scheduler has chosen devices for the claim, and has not seen the result of writing them. */
-  boolean isBeingAllocated(ObjectNode claim);
+  boolean isBeingAllocated(ResourceClaim claim);
 
   /** The allocations of all claims, also those that are being written. */
-  List<JsonNode> allocations();
+  List<AllocationResult> allocations();
 
-  List<ObjectNode> classes();
+  List<DeviceClass> classes();
 
   Inventory inventory();
 

@@ -1,9 +1,8 @@
 package dev.keelson.orchestrator.scheduler.snapshot.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSliceSpec;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,24 +19,23 @@ public final class Inventory {
   /** The key for what is not tied to one node by name. */
   private static final String SEVERAL = "";
 
-  private final Map<DeviceId, Device> devices = new HashMap<>();
+  private final Map<DeviceId, PoolDevice> devices = new HashMap<>();
   private final Map<Supply, Quantity> counters = new HashMap<>();
-  private final Map<String, List<Device>> byNode = new HashMap<>();
+  private final Map<String, List<PoolDevice>> byNode = new HashMap<>();
   private final Map<String, List<UnusablePool>> unusable = new HashMap<>();
 
   private record UnusablePool(Reach reach, String problem) {}
 
-  public Inventory(List<ObjectNode> slices) {
-    var pools = new TreeMap<String, List<JsonNode>>();
-    slices.stream().sorted(Comparator.comparing(Metadata::name)).map(slice -> slice.path("spec")).forEach(spec ->
-        pools.computeIfAbsent(spec.path("driver").asText() + "/" + spec.path("pool").path("name").asText(),
-            _ -> new ArrayList<>()).add(spec));
+  public Inventory(List<ResourceSlice> slices) {
+    var pools = new TreeMap<String, List<ResourceSliceSpec>>();
+    slices.stream().sorted(Comparator.comparing(ResourceSlice::name)).map(ResourceSlice::spec).forEach(spec ->
+        pools.computeIfAbsent(spec.driver() + "/" + spec.pool().name(), _ -> new ArrayList<>()).add(spec));
     pools.forEach(this::addByNode);
   }
 
   /** A node's slices that form a whole pool stand alone, so that no other node can hide them by using the same name. */
-  private void addByNode(String pool, List<JsonNode> specs) {
-    var ofNodes = new TreeMap<String, List<JsonNode>>();
+  private void addByNode(String pool, List<ResourceSliceSpec> specs) {
+    var ofNodes = new TreeMap<String, List<ResourceSliceSpec>>();
     specs.forEach(spec -> ofNodes.computeIfAbsent(nodeName(spec), _ -> new ArrayList<>()).add(spec));
     if (ofNodes.containsKey(SEVERAL)) {
       ofNodes.clear(); // a device could otherwise be offered twice on a node
@@ -50,36 +48,32 @@ public final class Inventory {
     }
   }
 
-  private static String nodeName(JsonNode spec) {
-    return spec.path("nodeName").asText(SEVERAL);
+  private static String nodeName(ResourceSliceSpec spec) {
+    return spec.nodeName().orElse(SEVERAL);
   }
 
-  private static List<JsonNode> newest(List<JsonNode> specs) {
-    long newest = specs.stream().mapToLong(Inventory::generation).max().orElseThrow();
-    return specs.stream().filter(spec -> generation(spec) == newest).toList();
+  private static List<ResourceSliceSpec> newest(List<ResourceSliceSpec> specs) {
+    long newest = specs.stream().mapToLong(spec -> spec.pool().generation()).max().orElseThrow();
+    return specs.stream().filter(spec -> spec.pool().generation() == newest).toList();
   }
 
-  private static boolean isComplete(List<JsonNode> specs) {
-    return specs.size() == specs.getFirst().path("pool").path("resourceSliceCount").asLong();
+  private static boolean isComplete(List<ResourceSliceSpec> specs) {
+    return specs.size() == specs.getFirst().pool().resourceSliceCount();
   }
 
-  private static long generation(JsonNode spec) {
-    return spec.path("pool").path("generation").asLong();
-  }
-
-  private void add(String pool, List<JsonNode> specs) {
-    var members = new ArrayList<Device>();
+  private void add(String pool, List<ResourceSliceSpec> specs) {
+    var members = new ArrayList<PoolDevice>();
     var shared = new HashMap<Supply, Quantity>();
     var sets = new HashSet<String>();
     boolean valid = true;
     for (var spec : specs) {
-      spec.path("devices").forEach(device -> members.add(new Device(spec, device)));
-      for (var set : spec.path("sharedCounters")) {
-        valid &= sets.add(set.path("name").asText());
-        shared.putAll(Device.counters(spec, set.path("name").asText(), set));
+      spec.devices().forEach(device -> members.add(new PoolDevice(spec, device)));
+      for (var set : spec.sharedCounters()) {
+        valid &= sets.add(set.name());
+        shared.putAll(PoolDevice.counters(spec, set.name(), set.counters()));
       }
     }
-    valid &= members.stream().map(Device::id).distinct().count() == members.size()
+    valid &= members.stream().map(PoolDevice::id).distinct().count() == members.size()
         && members.stream().allMatch(device -> shared.keySet().containsAll(device.counters().keySet()));
     boolean complete = isComplete(specs);
     if (complete && valid) {
@@ -91,15 +85,16 @@ public final class Inventory {
       return;
     }
     var problem = "resource pool " + pool + (complete ? " is currently invalid" : " is currently being updated");
-    var ofSlices = specs.stream().filter(spec -> !spec.path("perDeviceNodeSelection").asBoolean()).map(Reach::of);
-    Stream.concat(ofSlices, members.stream().map(Device::reach)).distinct().forEach(reach ->
+    var ofSlices = specs.stream().filter(spec -> !spec.perDeviceNodeSelection().orElse(false))
+        .map(spec -> Reach.of(spec.nodeName(), spec.nodeSelector()));
+    Stream.concat(ofSlices, members.stream().map(PoolDevice::reach)).distinct().forEach(reach ->
         unusable.computeIfAbsent(reach.node(), _ -> new ArrayList<>()).add(new UnusablePool(reach, problem)));
   }
 
   /** In the order in which they are tried: those that need no preparation before binding first, local ones first. */
-  public List<Device> on(NodeFacts node) {
+  public List<PoolDevice> on(NodeFacts node) {
     return near(byNode, node).filter(device -> device.reach().includes(node))
-        .sorted(Comparator.comparing(device -> !device.fields().path("bindingConditions").isEmpty())).toList();
+        .sorted(Comparator.comparing(device -> !device.fields().bindingConditions().isEmpty())).toList();
   }
 
   /** Describes a pool of the node whose devices {@link #on} leaves out, if there is one. */
@@ -111,7 +106,7 @@ public final class Inventory {
     return Stream.of(node.name(), SEVERAL).flatMap(key -> all.getOrDefault(key, List.of()).stream());
   }
 
-  Optional<Device> device(DeviceId id) {
+  Optional<PoolDevice> device(DeviceId id) {
     return Optional.ofNullable(devices.get(id));
   }
 

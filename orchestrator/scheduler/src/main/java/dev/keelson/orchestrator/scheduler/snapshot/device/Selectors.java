@@ -17,10 +17,10 @@ public final class Selectors {
   private final LinkedHashMap<String, Compiled> cache = new LinkedHashMap<>(CACHED_MAX, 1, true);
 
   /** The results go with the inventory that their devices belong to. */
-  private record Compiled(DeviceSelector selector, Map<Device, Boolean> results) {}
+  private record Compiled(DeviceSelector selector, Map<PoolDevice, Boolean> results) {}
 
   /** Throws a {@link BadExpression} if the selector fails, or exceeds the budget. */
-  public boolean matches(String expression, Device device, Budget budget) {
+  public boolean matches(String expression, PoolDevice device, Budget budget) {
     var compiled = cache.computeIfAbsent(expression, _ -> {
       budget.spend(COMPILATION_COST + (long) CHARACTER_COST * expression.length());
       return new Compiled(new DeviceSelector(expression), new WeakHashMap<>());
@@ -29,6 +29,6 @@ public final class Selectors {
       cache.pollFirstEntry();
     }
     return compiled.results().computeIfAbsent(device,
-        _ -> compiled.selector().matches(device.id().driver(), device.fields(), budget));
+        _ -> compiled.selector().matches(device.id().driver(), device.fields().json(), budget));
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.scheduler.snapshot.device;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,22 +16,19 @@ public final class Usage {
   private final Map<Supply, Quantity> used = new HashMap<>();
 
   /** Admin access takes nothing away from others. */
-  public Usage(Inventory inventory, List<JsonNode> allocations) {
+  public Usage(Inventory inventory, List<AllocationResult> allocations) {
     this.inventory = inventory;
     for (var allocation : allocations) {
-      for (var result : allocation.path("devices").path("results")) {
-        if (!result.path("adminAccess").asBoolean()) {
-          var consumed = new HashMap<String, Quantity>();
-          result.path("consumedCapacity")
-              .forEachEntry((name, each) -> consumed.put(name, Quantity.parse(each.asText())));
-          take(DeviceId.of(result), result.hasNonNull("shareID"), consumed);
+      for (var result : allocation.devices().results()) {
+        if (!result.adminAccess().orElse(false)) {
+          take(DeviceId.of(result), result.hasShareID(), result.consumedCapacity());
         }
       }
     }
   }
 
   /** Whether the device can have another user, whatever that needs of its capacity. */
-  public boolean isOpen(Device device) {
+  public boolean isOpen(PoolDevice device) {
     if (users.containsKey(device.id())) {
       return device.isShareable() && !exclusive.contains(device.id());
     }
@@ -40,9 +37,9 @@ public final class Usage {
   }
 
   /** Whether so much of the device's capacity is left. */
-  public boolean hasRoom(Device device, Map<String, Quantity> consumed) {
+  public boolean hasRoom(PoolDevice device, Map<String, Quantity> consumed) {
     return consumed.entrySet().stream().allMatch(each -> fits(new Supply(device.id(), false, each.getKey()),
-        each.getValue(), Quantity.parse(device.fields().path("capacity").path(each.getKey()).path("value").asText())));
+        each.getValue(), device.fields().capacity().getOrZero(each.getKey()).value()));
   }
 
   private boolean fits(Supply supply, Quantity more, Quantity total) {
@@ -70,6 +67,6 @@ public final class Usage {
   }
 
   private Map<Supply, Quantity> counters(DeviceId id) {
-    return inventory.device(id).map(Device::counters).orElse(Map.of());
+    return inventory.device(id).map(PoolDevice::counters).orElse(Map.of());
   }
 }

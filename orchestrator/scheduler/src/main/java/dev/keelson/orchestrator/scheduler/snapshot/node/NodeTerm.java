@@ -1,7 +1,8 @@
 package dev.keelson.orchestrator.scheduler.snapshot.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.core.v1.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +16,13 @@ public record NodeTerm(LabelSelector labels, LabelSelector fields) {
   private static final String NAME = "metadata.name";
 
   /** Reads the terms of a valid {@code NodeSelector}. */
-  public static List<NodeTerm> allOf(JsonNode selector) {
-    return selector.path("nodeSelectorTerms").valueStream().map(NodeTerm::of).toList();
+  public static List<NodeTerm> allOf(NodeSelector selector) {
+    return selector.nodeSelectorTerms().stream().map(NodeTerm::of).toList();
   }
 
-  public static NodeTerm of(JsonNode term) {
-    return new NodeTerm(LabelSelector.ofNodeSelector(term.path("matchExpressions")),
-        LabelSelector.ofNodeSelector(term.path("matchFields")));
+  public static NodeTerm of(NodeSelectorTerm term) {
+    return new NodeTerm(LabelSelector.ofNodeSelector(term.matchExpressions()),
+        LabelSelector.ofNodeSelector(term.matchFields()));
   }
 
   public boolean matches(NodeFacts node) {

@@ -1,27 +1,19 @@
 package dev.keelson.orchestrator.scheduler.snapshot.node;
 
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import java.util.List;
 
-/** A taint of a node. */
-public record Taint(String key, String value, Effect effect) {
-  /** How strictly. */
-  public enum Effect {
-    NO_SCHEDULE,
-    PREFER_NO_SCHEDULE,
-    NO_EXECUTE;
-
-    /** Parses an effect; unknown ones have no influence on scheduling. */
-    public static Effect of(String text) {
-      return switch (text) {
-        case "NoSchedule" -> NO_SCHEDULE;
-        case "NoExecute" -> NO_EXECUTE;
-        default -> PREFER_NO_SCHEDULE;
-      };
+/** A taint of a node, read once because it is checked for every pod. */
+public record Taint(String key, String value, TaintEffect effect) {
+  /** An unknown effect keeps no pod off the node. */
+  public Taint {
+    if (effect == TaintEffect.UNSET || effect == TaintEffect.UNRECOGNIZED) {
+      effect = TaintEffect.PREFER_NO_SCHEDULE;
     }
   }
 
   public boolean isPreference() {
-    return effect == Effect.PREFER_NO_SCHEDULE;
+    return effect == TaintEffect.PREFER_NO_SCHEDULE;
   }
 
   public boolean isToleratedBy(List<Toleration> tolerations) {

@@ -1,17 +1,21 @@
 package dev.keelson.orchestrator.scheduler.snapshot.node;
 
-import java.util.Optional;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 
 /**
  * A toleration of a pod.
  *
  * @param key empty for every key
  * @param anyValue operator Exists: the value does not matter
- * @param effect empty for every effect
+ * @param effect unset for every effect
  */
-public record Toleration(String key, boolean anyValue, String value, Optional<Taint.Effect> effect) {
+public record Toleration(String key, boolean anyValue, String value, TaintEffect effect) {
+  public Toleration {
+    effect = effect == TaintEffect.UNRECOGNIZED ? TaintEffect.PREFER_NO_SCHEDULE : effect;
+  }
+
   boolean tolerates(Taint taint) {
-    if (effect.isPresent() && effect.get() != taint.effect()) {
+    if (effect != TaintEffect.UNSET && effect != taint.effect()) {
       return false;
     }
     if (!key.isEmpty() && !key.equals(taint.key())) {
@@ -22,6 +26,6 @@ public record Toleration(String key, boolean anyValue, String value, Optional<Ta
 
   /** Preferences are weighed with those tolerations only that speak of preferences. */
   public boolean isOfPreferences() {
-    return effect.isEmpty() || effect.get() == Taint.Effect.PREFER_NO_SCHEDULE;
+    return effect == TaintEffect.UNSET || effect == TaintEffect.PREFER_NO_SCHEDULE;
   }
 }

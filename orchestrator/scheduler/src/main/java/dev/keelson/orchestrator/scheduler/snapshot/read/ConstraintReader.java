@@ -1,16 +1,22 @@
 package dev.keelson.orchestrator.scheduler.snapshot.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.scheduler.snapshot.PodConstraints;
 import dev.keelson.orchestrator.scheduler.snapshot.PodTerm;
 import dev.keelson.orchestrator.scheduler.snapshot.PodTerms;
 import dev.keelson.orchestrator.scheduler.snapshot.SpreadRule;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeAffinityTerms;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeTerm;
-import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Toleration;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Weighted;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.core.v1.NodeAffinity;
+import dev.keelson.orchestrator.types.core.v1.NodeInclusionPolicy;
+import dev.keelson.orchestrator.types.core.v1.PodAffinityTerm;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.TolerationOperator;
+import dev.keelson.orchestrator.types.core.v1.TopologySpreadConstraint;
+import dev.keelson.orchestrator.types.core.v1.UnsatisfiableConstraintAction;
+import dev.keelson.orchestrator.types.core.v1.WeightedPodAffinityTerm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +26,14 @@ import java.util.function.Function;
 
 /** Reads the scheduling constraints from a pod's spec. */
 public final class ConstraintReader {
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
-
-  private final JsonNode spec;
+  private final PodSpec spec;
   private final String namespace;
-  private final Map<String, String> labels;
+  private final SelectorReader selectors;
 
-  ConstraintReader(JsonNode spec, String namespace, Map<String, String> labels) {
+  ConstraintReader(PodSpec spec, String namespace, Map<String, String> labels) {
     this.spec = spec;
     this.namespace = namespace;
-    this.labels = labels;
+    this.selectors = new SelectorReader(labels);
   }
 
   public PodConstraints read() {
@@ -38,68 +41,68 @@ public final class ConstraintReader {
   }
 
   private NodeAffinityTerms nodes() {
-    var constraints = nodeAffinity(spec.path("affinity").path("nodeAffinity"));
-    return spec.path("nodeSelector").isEmpty() ? constraints : new NodeAffinityTerms(
-        LabelSelector.ofLabels(spec.path("nodeSelector")), constraints.required(), constraints.preferred());
+    var constraints = nodeAffinity(spec.affinity().nodeAffinity());
+    return spec.nodeSelector().isEmpty() ? constraints : new NodeAffinityTerms(
+        LabelSelector.ofLabels(spec.nodeSelector()), constraints.required(), constraints.preferred());
   }
 
-  /** Of a core {@code NodeAffinity}; missing is as good as empty. */
-  public static NodeAffinityTerms nodeAffinity(JsonNode affinity) {
+  /** An absent affinity is the same as an empty one. */
+  public static NodeAffinityTerms nodeAffinity(NodeAffinity affinity) {
     if (affinity.isEmpty()) {
       return NodeAffinityTerms.NONE;
     }
-    var required = affinity.has(REQUIRED)
-        ? Optional.of(NodeTerm.allOf(affinity.path(REQUIRED)))
-        : Optional.<List<NodeTerm>>empty();
-    return new NodeAffinityTerms(LabelSelector.EVERYTHING, required, list(affinity.path(PREFERRED),
-        each -> new Weighted<>(each.path("weight").asInt(), NodeTerm.of(each.path("preference")))));
+    var required = affinity.requiredDuringSchedulingIgnoredDuringExecution().toOptional().map(NodeTerm::allOf);
+    var preferred = list(affinity.preferredDuringSchedulingIgnoredDuringExecution(),
+        each -> new Weighted<>(each.weight(), NodeTerm.of(each.preference())));
+    return new NodeAffinityTerms(LabelSelector.EVERYTHING, required, preferred);
   }
 
   private List<Toleration> tolerations() {
-    return list(spec.path("tolerations"), each -> new Toleration(each.path("key").asText(""),
-        each.path("operator").asText("").equals("Exists"), each.path("value").asText(""),
-        each.path("effect").asText("").isEmpty()
-            ? Optional.empty() : Optional.of(Taint.Effect.of(each.path("effect").asText()))));
+    return list(spec.tolerations(), each ->
+        new Toleration(each.key(), each.operator() == TolerationOperator.EXISTS, each.value(), each.effect()));
   }
 
   private PodTerms pods() {
-    var near = spec.path("affinity").path("podAffinity");
-    var far = spec.path("affinity").path("podAntiAffinity");
+    var near = spec.affinity().podAffinity();
+    var far = spec.affinity().podAntiAffinity();
     if (near.isEmpty() && far.isEmpty()) {
       return PodTerms.NONE;
     }
-    return new PodTerms(list(near.path(REQUIRED), this::term), list(near.path(PREFERRED), this::weighted),
-        list(far.path(REQUIRED), this::term), list(far.path(PREFERRED), this::weighted));
+    return new PodTerms(
+        list(near.requiredDuringSchedulingIgnoredDuringExecution(), this::term),
+        list(near.preferredDuringSchedulingIgnoredDuringExecution(), this::weighted),
+        list(far.requiredDuringSchedulingIgnoredDuringExecution(), this::term),
+        list(far.preferredDuringSchedulingIgnoredDuringExecution(), this::weighted));
   }
 
-  private Weighted<PodTerm> weighted(JsonNode each) {
-    return new Weighted<>(each.path("weight").asInt(), term(each.path("podAffinityTerm")));
+  private Weighted<PodTerm> weighted(WeightedPodAffinityTerm each) {
+    return new Weighted<>(each.weight(), term(each.podAffinityTerm()));
   }
 
-  private PodTerm term(JsonNode term) {
-    var namespaces = Set.copyOf(SelectorReader.values(term.path("namespaces")));
-    var selector = term.path("namespaceSelector").isObject()
-        ? Optional.of(LabelSelector.of(term.path("namespaceSelector")))
-        : Optional.<LabelSelector>empty();
-    return new PodTerm(SelectorReader.pods(term, labels),
-        namespaces.isEmpty() && selector.isEmpty() ? Set.of(namespace) : namespaces, selector,
-        term.path("topologyKey").asText(""));
+  private PodTerm term(PodAffinityTerm term) {
+    var namespaces = Set.copyOf(term.namespaces());
+    var selector = term.namespaceSelector().toOptional().map(LabelSelector::of);
+    return new PodTerm(selectors.of(term), namespaces.isEmpty() && selector.isEmpty() ? Set.of(namespace) : namespaces,
+        selector, term.topologyKey());
   }
 
   private List<SpreadRule> spread() {
-    return list(spec.path("topologySpreadConstraints"), each -> new SpreadRule(each.path("topologyKey").asText(""),
-        each.path("maxSkew").asInt(1), each.path("whenUnsatisfiable").asText("").equals("DoNotSchedule"),
-        SelectorReader.pods(each, labels), each.path("minDomains").asInt(1),
-        !each.path("nodeAffinityPolicy").asText("").equals("Ignore"),
-        each.path("nodeTaintsPolicy").asText("").equals("Honor")));
+    return list(spec.topologySpreadConstraints(), each -> spread(each, selectors.of(each)));
   }
 
-  private static <T> List<T> list(JsonNode array, Function<JsonNode, T> read) {
-    if (array.isEmpty()) {
+  public static SpreadRule spread(TopologySpreadConstraint constraint, Optional<LabelSelector> selector) {
+    return new SpreadRule(constraint.topologyKey(), constraint.hasMaxSkew() ? constraint.maxSkew() : 1,
+        constraint.whenUnsatisfiable() == UnsatisfiableConstraintAction.DO_NOT_SCHEDULE, selector,
+        constraint.minDomains().orElse(1), constraint.nodeAffinityPolicy() != NodeInclusionPolicy.IGNORE,
+        constraint.nodeTaintsPolicy() == NodeInclusionPolicy.HONOR);
+  }
+
+  private static <V, T> List<T> list(List<V> views, Function<V, T> read) {
+    if (views.isEmpty()) {
       return List.of();
     }
-    var items = new ArrayList<T>(array.size());
-    array.forEach(each -> items.add(read.apply(each)));
+    var items = new ArrayList<T>(views.size());
+    views.forEach(each -> items.add(read.apply(each)));
     return List.copyOf(items);
   }
 }

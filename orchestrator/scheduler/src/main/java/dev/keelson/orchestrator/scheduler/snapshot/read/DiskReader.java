@@ -1,9 +1,10 @@
 package dev.keelson.orchestrator.scheduler.snapshot.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand.Disk;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.volume.AzureVolumes;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import java.util.ArrayList;
@@ -15,43 +16,42 @@ final class DiskReader {
   private DiskReader() {}
 
   /** Those that count towards the limit of a CSI driver. */
-  static List<Attachment> attachments(JsonNode pod) {
+  static List<Attachment> attachments(Pod pod) {
     var attachments = new ArrayList<Attachment>();
-    for (var volume : pod.path("spec").path("volumes")) {
+    for (var volume : pod.spec().volumes()) {
       if (AzureVolumes.isAzure(volume)) {
-        CsiVolume.inlineValid(volume, Metadata.namespace(pod)).map(Attachment::of).ifPresent(attachments::add);
+        CsiVolume.inlineValid(volume, pod.namespace()).map(Attachment::of).ifPresent(attachments::add);
       }
     }
     return List.copyOf(attachments);
   }
 
   /** Those of the four kinds that cannot be attached to two machines. */
-  static List<Disk> disks(JsonNode spec) {
+  static List<Disk> disks(PodSpec spec) {
     var disks = new ArrayList<Disk>();
-    spec.path("volumes").forEach(volume -> of(volume).forEach(disks::add));
+    spec.volumes().forEach(volume -> of(volume).forEach(disks::add));
     return List.copyOf(disks);
   }
 
-  private static Stream<Disk> of(JsonNode volume) {
-    if (volume.has("gcePersistentDisk")) {
-      var disk = volume.path("gcePersistentDisk");
-      return Stream.of(disk("gce " + disk.path("pdName").asText(), disk));
+  private static Stream<Disk> of(Volume volume) {
+    if (volume.hasGcePersistentDisk()) {
+      var disk = volume.gcePersistentDisk();
+      return Stream.of(new Disk("gce " + disk.pdName(), disk.readOnly()));
     }
-    if (volume.has("awsElasticBlockStore")) {
+    if (volume.hasAwsElasticBlockStore()) {
       // It cannot be shared even for reading.
-      return Stream.of(new Disk("aws " + volume.path("awsElasticBlockStore").path("volumeID").asText(), false));
+      return Stream.of(new Disk("aws " + volume.awsElasticBlockStore().volumeID(), false));
     }
-    if (volume.has("iscsi")) {
-      var disk = volume.path("iscsi");
-      return Stream.of(disk("iscsi " + disk.path("iqn").asText(), disk));
+    if (volume.hasIscsi()) {
+      var disk = volume.iscsi();
+      return Stream.of(new Disk("iscsi " + disk.iqn(), disk.readOnly()));
+    }
+    if (!volume.hasRbd()) {
+      return Stream.empty();
     }
     // The same image if any of the monitors is the same.
-    var image = volume.path("rbd");
-    return image.path("monitors").valueStream().map(monitor -> disk("rbd " + monitor.asText() + " "
-        + image.path("pool").asText("rbd") + " " + image.path("image").asText(), image));
-  }
-
-  private static Disk disk(String identity, JsonNode source) {
-    return new Disk(identity, source.path("readOnly").asBoolean(false));
+    var image = volume.rbd();
+    var name = (image.hasPool() ? image.pool() : "rbd") + " " + image.image();
+    return image.monitors().stream().map(monitor -> new Disk("rbd " + monitor + " " + name, image.readOnly()));
   }
 }

@@ -1,49 +1,35 @@
 package dev.keelson.orchestrator.scheduler.snapshot.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.NodeFeatures;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Resources;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
+import dev.keelson.orchestrator.types.core.v1.ContainerImage;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Quantity;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads nodes from JSON. */
+/** Reads what the scheduler needs of a node. */
 public final class NodeReader {
   private NodeReader() {}
 
-  public static NodeFacts read(JsonNode node) {
-    var spec = node.path("spec");
-    var allocatable = Amounts.of(node.path("status").path("allocatable"));
+  public static NodeFacts read(Node node) {
+    var spec = node.spec();
+    var allocatable = Amounts.of(node.status().allocatable());
     var podsMax = allocatable.find("pods").orElse(Quantity.ZERO).value();
-    return new NodeFacts(Metadata.name(node), texts(node.path("metadata").path("labels")), taints(spec),
-        spec.path("unschedulable").asBoolean(false), Resources.of(allocatable), (int) podsMax,
-        images(node.path("status").path("images")), NodeFeatures.lackedBy(node));
+    var taints = spec.taints().stream().map(taint -> new Taint(taint.key(), taint.value(), taint.effect())).toList();
+    return new NodeFacts(node.name(), Map.copyOf(node.metadata().labels()), taints, spec.unschedulable(),
+        Resources.of(allocatable), (int) podsMax, images(node.status().images()), NodeFeatures.lackedBy(node));
   }
 
-  private static List<Taint> taints(JsonNode spec) {
-    var taints = new ArrayList<Taint>();
-    spec.path("taints").forEach(taint -> taints.add(new Taint(taint.path("key").asText(""),
-        taint.path("value").asText(""), Taint.Effect.of(taint.path("effect").asText("")))));
-    return List.copyOf(taints);
-  }
-
-  private static Map<String, Long> images(JsonNode images) {
+  private static Map<String, Long> images(List<ContainerImage> images) {
     var bytes = new HashMap<String, Long>();
     for (var image : images) {
-      image.path("names").forEach(name -> bytes.put(name.asText(), image.path("sizeBytes").asLong(0)));
+      image.names().forEach(name -> bytes.put(name, image.sizeBytes()));
     }
     return Map.copyOf(bytes);
-  }
-
-  static Map<String, String> texts(JsonNode map) {
-    var texts = new HashMap<String, String>();
-    map.properties().forEach(entry -> texts.put(entry.getKey(), entry.getValue().asText()));
-    return Map.copyOf(texts);
   }
 }

@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.scheduler.snapshot.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.NodeFeatures;
@@ -14,8 +12,13 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodPlacement;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Resources;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodResourceClaimStatus;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
+import dev.keelson.orchestrator.types.core.v1.PreemptionPolicy;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
 import dev.keelson.orchestrator.value.Quantity;
-import dev.keelson.orchestrator.value.Times;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads pods from JSON. */
+/** Reads what the scheduler needs of a pod. */
 public final class PodReader {
   /** What a container counts with that asks for nothing (kube-scheduler's non-zero requests). */
   private static final Amounts LITTLE =
@@ -32,43 +35,42 @@ public final class PodReader {
 
   private PodReader() {}
 
-  public static PodInfo read(JsonNode pod) {
-    var spec = pod.path("spec");
-    var labels = NodeReader.texts(pod.path("metadata").path("labels"));
-    var id = new PodId(Metadata.namespace(pod), Metadata.name(pod), Metadata.uid(pod), labels, owner(pod));
+  public static PodInfo read(Pod pod) {
+    var spec = pod.spec();
+    var labels = Map.copyOf(pod.metadata().labels());
+    var id = new PodId(pod.namespace(), pod.name(), pod.uid(), labels, owner(pod));
     return new PodInfo(id, demand(pod), new ConstraintReader(spec, id.namespace(), labels).read(), placement(pod));
   }
 
-  private static Optional<PodId.Owner> owner(JsonNode pod) {
-    for (var owner : pod.path("metadata").path("ownerReferences")) {
-      if (owner.path("controller").asBoolean(false)) {
-        return Optional.of(new PodId.Owner(owner.path("apiVersion").asText(""), owner.path("kind").asText(""),
-            owner.path("name").asText(""), owner.path("uid").asText("")));
+  private static Optional<PodId.Owner> owner(Pod pod) {
+    for (var owner : pod.metadata().ownerReferences()) {
+      if (owner.controller().orElse(false)) {
+        return Optional.of(new PodId.Owner(owner.apiVersion(), owner.kind(), owner.name(), owner.uid()));
       }
     }
     return Optional.empty();
   }
 
-  private static PodDemand demand(JsonNode pod) {
+  private static PodDemand demand(Pod pod) {
     var spec = Resizing.effectiveSpec(pod);
-    var containers = Stream.concat(Containers.initial(spec).stream(), Containers.regular(spec).stream()).toList();
+    var containers = Containers.withResources(spec);
     var requests = Resources.of(PodAmounts.requests(spec));
     return new PodDemand(requests, Resources.of(PodAmounts.requests(spec, LITTLE)),
-        ports(spec), containers.stream().map(container -> image(container.path("image").asText(""))).toList(),
+        ports(spec), containers.stream().map(container -> image(container.image())).toList(),
         claims(pod), DiskReader.disks(spec), DiskReader.attachments(pod), NodeFeatures.neededBy(spec),
-        spec.has("resourceClaims") ? deviceClaims(pod) : List.of(),
+        spec.hasResourceClaims() ? deviceClaims(pod) : List.of(),
         requests.extended().isEmpty() ? ExtendedRequests.NONE : ExtendedReader.read(pod));
   }
 
   /** An entry in the status without a name means that the pod needs no claim for it. */
-  private static List<PodDemand.DeviceClaim> deviceClaims(JsonNode pod) {
+  private static List<PodDemand.DeviceClaim> deviceClaims(Pod pod) {
     var claims = new LinkedHashMap<String, PodDemand.DeviceClaim>();
-    for (var entry : pod.path("spec").path("resourceClaims")) {
-      boolean generated = !entry.hasNonNull("resourceClaimName");
-      var source = !generated ? Optional.of(entry) : pod.path("status").path("resourceClaimStatuses").valueStream()
-          .filter(status -> status.path("name").equals(entry.path("name"))).findFirst();
-      var name = source.map(each -> each.path("resourceClaimName").asText("")).orElse("");
-      if (source.isEmpty() || !name.isEmpty()) {
+    for (var entry : pod.spec().resourceClaims()) {
+      boolean generated = !entry.hasResourceClaimName();
+      var status = pod.status().resourceClaimStatuses().find(entry.name());
+      var name = entry.resourceClaimName().or(() -> status.flatMap(PodResourceClaimStatus::resourceClaimName))
+          .orElse("");
+      if ((generated && status.isEmpty()) || !name.isEmpty()) {
         claims.putIfAbsent(name, new PodDemand.DeviceClaim(name, generated));
       }
     }
@@ -76,16 +78,14 @@ public final class PodReader {
   }
 
   /** Initial containers give theirs back, unless they stay (sidecars). */
-  private static List<HostPort> ports(JsonNode spec) {
-    var sidecars = Containers.initial(spec).stream()
-        .filter(container -> container.path("restartPolicy").asText("").equals("Always"));
+  private static List<HostPort> ports(PodSpec spec) {
+    var sidecars = spec.initContainers().stream().filter(Containers::isSidecar);
     var ports = new ArrayList<HostPort>();
-    for (var container : Stream.concat(sidecars, Containers.regular(spec).stream()).toList()) {
-      for (var port : container.path("ports")) {
-        if (port.path("hostPort").asInt(0) > 0) {
-          var ip = port.path("hostIP").asText("");
-          ports.add(new HostPort(ip.isEmpty() ? HostPort.ANY : ip, port.path("protocol").asText("TCP"),
-              port.path("hostPort").asInt()));
+    for (var container : Stream.concat(sidecars, spec.containers().stream()).toList()) {
+      for (var port : container.ports()) {
+        if (port.hostPort() > 0) {
+          var ip = port.hostIP().isEmpty() ? HostPort.ANY : port.hostIP();
+          ports.add(new HostPort(ip, port.protocol().orElse(Protocol.TCP), port.hostPort()));
         }
       }
     }
@@ -97,33 +97,31 @@ public final class PodReader {
     return name.lastIndexOf(':') <= name.lastIndexOf('/') ? name + ":latest" : name;
   }
 
-  private static List<PodDemand.VolumeClaim> claims(JsonNode pod) {
+  private static List<PodDemand.VolumeClaim> claims(Pod pod) {
     var claims = new ArrayList<PodDemand.VolumeClaim>();
-    for (var volume : pod.path("spec").path("volumes")) {
-      if (volume.has("persistentVolumeClaim")) {
-        var name = volume.path("persistentVolumeClaim").path("claimName").asText("");
+    for (var volume : pod.spec().volumes()) {
+      if (volume.hasPersistentVolumeClaim()) {
+        var name = volume.persistentVolumeClaim().claimName();
         claims.add(new PodDemand.VolumeClaim(name, false));
-      } else if (volume.has("ephemeral")) {
-        var name = Metadata.name(pod) + "-" + volume.path("name").asText("");
+      } else if (volume.hasEphemeral()) {
+        var name = pod.name() + "-" + volume.name();
         claims.add(new PodDemand.VolumeClaim(name, true));
       }
     }
     return List.copyOf(claims);
   }
 
-  private static boolean isPreempted(JsonNode status) {
-    return status.path("conditions").valueStream().anyMatch(condition ->
-        condition.path("type").asText().equals("DisruptionTarget") && condition.path("status").asText().equals("True")
-            && condition.path("reason").asText("").equals("PreemptionByScheduler"));
+  private static boolean isPreempted(PodStatus status) {
+    return status.condition("DisruptionTarget")
+        .filter(condition -> condition.isTrue() && condition.reason().equals("PreemptionByScheduler")).isPresent();
   }
 
-  private static PodPlacement placement(JsonNode pod) {
-    var spec = pod.path("spec");
-    var status = pod.path("status");
-    var started = status.path("startTime").asText(Metadata.text(pod, "creationTimestamp"));
-    return new PodPlacement(spec.path("nodeName").asText(""), status.path("nominatedNodeName").asText(""),
-        spec.path("priority").asInt(0), !spec.path("preemptionPolicy").asText("").equals("Never"),
-        Metadata.isDeleting(pod), Metadata.isDeleting(pod) && isPreempted(status),
-        started.isEmpty() ? Instant.EPOCH : Times.parse(started));
+  private static PodPlacement placement(Pod pod) {
+    var spec = pod.spec();
+    var status = pod.status();
+    var started = status.startTime().or(pod.metadata()::creationTimestamp).orElse(Instant.EPOCH);
+    return new PodPlacement(spec.nodeName(), status.nominatedNodeName(), spec.priority().orElse(0),
+        spec.preemptionPolicy() != PreemptionPolicy.NEVER, pod.isDeleting(), pod.isDeleting() && isPreempted(status),
+        started);
   }
 }

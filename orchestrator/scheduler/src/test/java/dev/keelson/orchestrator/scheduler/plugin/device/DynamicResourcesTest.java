@@ -17,6 +17,11 @@ import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;
 import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
+import dev.keelson.orchestrator.types.resource.v1.DeviceClass;
+import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
+import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,30 +55,30 @@ final class DynamicResourcesTest {
     }
 
     @Override
-    public Optional<ObjectNode> resourceClaim(String namespace, String name) {
-      return claim.filter(_ -> name.equals("claim"));
+    public Optional<ResourceClaim> resourceClaim(String namespace, String name) {
+      return claim.filter(_ -> name.equals("claim")).map(ResourceClaim::of);
     }
 
     @Override
-    public boolean isBeingAllocated(ObjectNode other) {
+    public boolean isBeingAllocated(ResourceClaim other) {
       return false;
     }
 
     @Override
-    public List<JsonNode> allocations() {
-      return allocations;
+    public List<AllocationResult> allocations() {
+      return allocations.stream().map(AllocationResult::of).toList();
     }
 
     @Override
-    public List<ObjectNode> classes() {
-      return List.of(Yaml.object("""
+    public List<DeviceClass> classes() {
+      return List.of(DeviceClass.of(Yaml.object("""
           {metadata: {name: gpu}, spec: {selectors: [{cel: {expression: 'device.driver == "gpu.example"'}}],
-           extendedResourceName: example.com/gpu, config: [{opaque: {driver: gpu.example, parameters: {a: 1}}}]}}"""));
+           extendedResourceName: example.com/gpu, config: [{opaque: {driver: gpu.example, parameters: {a: 1}}}]}}""")));
     }
 
     @Override
     public Inventory inventory() {
-      return new Inventory(slices);
+      return new Inventory(ResourceSlice.TYPE.views(slices));
     }
 
     @Override
@@ -116,7 +121,7 @@ final class DynamicResourcesTest {
     var outcome = Given.outcome(POD, snapshot);
     return snapshot.node(outcome).map(node -> {
       world.allocations.add(
-          PodClaims.reservations(POD, world, node.facts()).orElseThrow().getFirst().allocation().orElseThrow());
+          PodClaims.reservations(POD, world, node.facts()).orElseThrow().getFirst().allocation().orElseThrow().json());
       return outcome + " " + String.join(",", last().findValuesAsText("device"));
     }).orElse(outcome);
   }
@@ -273,19 +278,19 @@ final class DynamicResourcesTest {
 
   @Test
   void init_containers_use_the_extended_resources_of_later_containers() {
-    var pod = PodReader.read(Yaml.object("""
+    var pod = PodReader.read(Pod.of(Yaml.object("""
         metadata: {namespace: shop, name: p, uid: u}
         spec:
           initContainers:
           - {name: sidecar, restartPolicy: Always, resources: {requests: {example.com/gpu: 1}}}
           - {name: init, resources: {requests: {example.com/gpu: 3}}}
-          containers: [{name: main, resources: {requests: {example.com/gpu: 2, example.com/nic: 1}}}]"""));
+          containers: [{name: main, resources: {requests: {example.com/gpu: 2, example.com/nic: 1}}}]""")));
     var claim = ExtendedClaim.of(pod, ExtendedClaim.classes(pod, world)).orElseThrow();
-    assertEquals(List.of("2", "1", "1"), claim.object().findValuesAsText("count"));
-    assertEquals(List.of("main", "init", "init", "sidecar"), claim.mappings().findValuesAsText("containerName"));
+    assertEquals(List.of("2", "1", "1"), claim.object().json().findValuesAsText("count"));
+    assertEquals(List.of("main", "init", "init", "sidecar"), claim.mappings().json().findValuesAsText("containerName"));
     assertEquals(
         List.of("container-2-request-0", "container-2-request-0", "container-1-request-1", "container-0-request-2"),
-        claim.mappings().findValuesAsText("requestName"));
+        claim.mappings().json().findValuesAsText("requestName"));
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodsOnly;
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -108,11 +109,11 @@ final class PodTopologySpreadTest {
 
   /** Zone a has a pod of the same Service already. */
   private boolean fitsByDefault(String setting, PodInfo pending, NodeInfo other) {
-    var profile = SchedulerConfiguration.read(Yaml.node("""
+    var profile = SchedulerConfiguration.read(KubeSchedulerConfiguration.of(Yaml.node("""
         {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
          profiles: [{pluginConfig: [{name: PodTopologySpread, args: {defaultingType: List,
            defaultConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, %s}]}}]}]}
-        """.formatted(setting))).profiles().firstEntry().getValue();
+        """.formatted(setting)))).profiles().firstEntry().getValue();
     var nodes = snapshot(List.of(a1.plus(web("w1", "")), other), new PodsOnly() {
       @Override
       public Optional<LabelSelector> siblings(PodInfo pod) {

@@ -1,0 +1,26 @@
+package dev.keelson.agent.network.proxy.plan;
+
+import dev.keelson.agent.network.firewall.Family;
+import java.util.Comparator;
+
+/**
+ * The destination of a packet.
+ *
+ * @param local whether it is on this node
+ */
+public record ProxyEndpoint(String address, int port, boolean local) implements Comparable<ProxyEndpoint> {
+  private static final Comparator<ProxyEndpoint> ORDER =
+      Comparator.comparing(ProxyEndpoint::address).thenComparingInt(ProxyEndpoint::port)
+      .thenComparing(ProxyEndpoint::local);
+
+  @Override
+  public int compareTo(ProxyEndpoint other) {
+    return ORDER.compare(this, other);
+  }
+
+  /** {@code 10.0.0.1:80}, {@code [fd00::1]:80}. */
+  @Override
+  public String toString() {
+    return (Family.of(address) == Family.IPV4 ? address : "[" + address + "]") + ":" + port;
+  }
+}

@@ -1,0 +1,148 @@
+package dev.keelson.agent.node;
+
+import dev.keelson.agent.node.readiness.Worker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses the address of a node without {@code --node-ip}, and notices when it has to change. */
+public final class AddressDetection implements AutoCloseable {
+  /** An empty file in the data directory, which exists if the last start had to use a fallback address. */
+  public static final String FALLBACK_FILE = "fallback-address";
+
+  private static final Logger LOG = LoggerFactory.getLogger(AddressDetection.class);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+  /** How long a node whose server is on loopback waits for IPv4, which DHCP often provides later than IPv6. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final String LOOPBACK = "127.0.0.1";
+
+  private final Routing routing;
+  private final String address;
+  /** Whether the address is only a substitute for that of a default route. */
+  private final boolean provisional;
+  private Optional<Thread> watcher = Optional.empty();
+
+  /** The machine's source addresses at this moment. None is a loopback or link-local address. */
+  public interface Routing {
+    Optional<String> ipv4Default();
+
+    Optional<String> ipv6Default();
+
+    Optional<String> towardsServer();
+
+    boolean isServerOnLoopback();
+
+    /** Whether an interface has this address. */
+    boolean has(String address);
+  }
+
+  /** Sleeps between two looks at the routes. */
+  interface Pause {
+    void sleep(Duration time) throws InterruptedException;
+  }
+
+  private AddressDetection(Routing routing, String address, boolean provisional) {
+    this.routing = routing;
+    this.address = address;
+    this.provisional = provisional;
+  }
+
+  /**
+   * Blocks until the machine has an address. A machine that had no IPv4 route at its last start does not wait for one
+   * again. One that had a route still waits, or it would take a fallback address at each boot while DHCP is pending.
+   */
+  public static AddressDetection await(Routing routing, Path data) throws InterruptedException {
+    return await(routing, data, Thread::sleep);
+  }
+
+  static AddressDetection await(Routing routing, Path data, Pause pause) throws InterruptedException {
+    var marker = data.resolve(FALLBACK_FILE);
+    for (var waited = Files.exists(marker) ? PATIENCE : Duration.ZERO; ; waited = waited.plus(POLL)) {
+      var found = choose(routing, waited);
+      if (found.isPresent()) {
+        record(marker, found.get().provisional && routing.towardsServer().isEmpty());
+        return found.get();
+      }
+      if (waited.toMillis() % PATIENCE.toMillis() == 0) {
+        LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
+            + " server; bring up the network, or set --node-ip");
+      }
+      pause.sleep(POLL);
+    }
+  }
+
+  /** The agent must also start on a full disk. */
+  private static void record(Path marker, boolean isFallback) {
+    try {
+      if (isFallback) {
+        Files.write(marker, new byte[0]);
+      } else {
+        Files.deleteIfExists(marker);
+      }
+    } catch (IOException failed) {
+      LOG.warn("Failed to update {}: {}", marker, failed.toString());
+    }
+  }
+
+  static Optional<AddressDetection> choose(Routing routing, Duration waited) {
+    var usual = routing.ipv4Default();
+    if (usual.isPresent()) {
+      return Optional.of(new AddressDetection(routing, usual.get(), false));
+    }
+    var other = routing.towardsServer();
+    if (other.isEmpty() && routing.isServerOnLoopback() && waited.compareTo(PATIENCE) >= 0) {
+      // A cluster on one machine also works without a network.
+      other = routing.ipv6Default().or(() -> Optional.of(LOOPBACK));
+      LOG.warn("Using {} as the node's address until the machine has an IPv4 default route", other.get());
+    }
+    return other.map(found -> new AddressDetection(routing, found, true));
+  }
+
+  public String address() {
+    return address;
+  }
+
+  /** Checks regularly. {@code outdated} is called at most once, with the reason. */
+  public void watch(Consumer<String> outdated) {
+    var thread = Worker.thread("node address", () -> {
+      try {
+        var reason = Optional.<String>empty();
+        while (reason.isEmpty()) {
+          Thread.sleep(PERIOD);
+          reason = change();
+        }
+        outdated.accept(reason.get());
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    });
+    watcher = Optional.of(thread);
+    thread.start();
+  }
+
+  /** An address that is lost without a replacement is kept: it usually returns with the link. */
+  Optional<String> change() {
+    var usual = routing.ipv4Default();
+    var next = provisional && usual.isPresent() ? usual
+        : usual.equals(Optional.of(address)) || routing.has(address) ? Optional.<String>empty()
+        : choose(routing, Duration.ZERO).map(AddressDetection::address).or(this::sameFamily);
+    return next.filter(found -> !found.equals(address)).map(found -> "the machine's address has changed from "
+        + address + " to " + found + "; the agent exits and will use the new address when it restarts; pods keep"
+        + " running (--node-ip sets a fixed address)");
+  }
+
+  private Optional<String> sameFamily() {
+    return address.contains(":") ? routing.ipv6Default() : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    watcher.ifPresent(Thread::interrupt);
+  }
+}

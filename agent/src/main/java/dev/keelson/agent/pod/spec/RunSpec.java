@@ -1,0 +1,70 @@
+package dev.keelson.agent.pod.spec;
+
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What the state machine needs of a pod's specification and metadata.
+ *
+ * @param containers init containers first and ephemeral ones last, each in the pod's order
+ * @param lifeMax {@code activeDeadlineSeconds}
+ * @param deleting whether it is being deleted
+ * @param grace how long its containers have to end
+ */
+public record RunSpec(
+    String namespace, String name, String uid, List<ContainerSpec> containers, RestartPolicy restartPolicy,
+    Optional<Duration> lifeMax, boolean hostNetwork, boolean deleting, Duration grace) {
+  /** Kubernetes' default grace period. */
+  static final Duration GRACE_USUAL = Duration.ofSeconds(30);
+
+  public RunSpec {
+    containers = List.copyOf(containers);
+  }
+
+  /** Of a pod as the API has it. */
+  public static RunSpec of(Pod pod) {
+    var spec = pod.spec();
+    var containers = new ArrayList<ContainerSpec>();
+    spec.initContainers().forEach(each -> containers.add(ContainerSpec.init(each)));
+    spec.containers().forEach(each -> containers.add(ContainerSpec.main(each)));
+    spec.ephemeralContainers().forEach(each -> containers.add(ContainerSpec.ephemeral(each)));
+    return new RunSpec(pod.namespace(), pod.name(), pod.uid(), containers,
+        spec.restartPolicy().orElse(RestartPolicy.ALWAYS), seconds(spec.activeDeadlineSeconds()), spec.hostNetwork(),
+        pod.isDeleting(), grace(pod));
+  }
+
+  /** Whether the policy of every main container is Never. Their rules may still restart them. */
+  public boolean runsOnce() {
+    return containers.stream().filter(each -> each.role() == ContainerRole.MAIN)
+        .allMatch(each -> each.restartPolicy(restartPolicy) == RestartPolicy.NEVER);
+  }
+
+  /** Whether a container has a rule with the action RestartAllContainers. */
+  public boolean mayRestartAll() {
+    for (var container : containers) {
+      for (var rule : container.definition().restartPolicyRules()) {
+        if (RestartAction.of(rule) == RestartAction.RESTART_ALL_CONTAINERS) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static Duration grace(Pod pod) {
+    return seconds(pod.metadata().deletionGracePeriodSeconds())
+        .or(() -> seconds(pod.spec().terminationGracePeriodSeconds()))
+        .orElse(GRACE_USUAL);
+  }
+
+  /** The API accepts any number, but Duration and Instant do not. */
+  private static Optional<Duration> seconds(OptionalLong number) {
+    return number.isPresent()
+        ? Optional.of(Duration.ofSeconds(Math.clamp(number.getAsLong(), 0, Integer.MAX_VALUE))) : Optional.empty();
+  }
+}

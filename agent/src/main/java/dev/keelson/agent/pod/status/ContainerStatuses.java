@@ -1,0 +1,145 @@
+package dev.keelson.agent.pod.status;
+
+import dev.keelson.agent.pod.ContainerRun;
+import dev.keelson.agent.pod.Instance;
+import dev.keelson.agent.pod.PodRun;
+import dev.keelson.agent.pod.RestartAll;
+import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.CreateFailed;
+import dev.keelson.agent.pod.RunState.Creating;
+import dev.keelson.agent.pod.RunState.Done;
+import dev.keelson.agent.pod.RunState.FetchDelayed;
+import dev.keelson.agent.pod.RunState.FetchFailed;
+import dev.keelson.agent.pod.RunState.Fetching;
+import dev.keelson.agent.pod.RunState.Halting;
+import dev.keelson.agent.pod.RunState.Idle;
+import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.Stage.Suspended;
+import dev.keelson.agent.pod.Termination;
+import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.base.GoDuration;
+import dev.keelson.orchestrator.types.core.v1.ContainerState;
+import dev.keelson.orchestrator.types.core.v1.ContainerStateRunning;
+import dev.keelson.orchestrator.types.core.v1.ContainerStateTerminated;
+import dev.keelson.orchestrator.types.core.v1.ContainerStateWaiting;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
+import dev.keelson.orchestrator.types.core.v1.VolumeMount;
+import dev.keelson.orchestrator.types.core.v1.VolumeMountStatus;
+import java.time.Instant;
+
+/** Writes an item of {@code containerStatuses} or {@code initContainerStatuses}. */
+final class ContainerStatuses {
+  private ContainerStatuses() {}
+
+  static ContainerStatus of(ContainerRun run, PodRun pod) {
+    var status = ContainerStatus.empty().setName(run.name()).setState(state(run, pod)).setLastState(lastState(run, pod))
+        .setReady(isReady(run)).setRestartCount(run.restarts())
+        .setImage(run.instance().map(Instance::image).orElse(run.spec().image()))
+        .setImageID(run.instance().map(Instance::imageId).orElse(""));
+    run.instance().map(Instance::id).filter(id -> !id.isEmpty()).ifPresent(status::setContainerID);
+    if (!run.is(ContainerRole.EPHEMERAL)) {
+      status.setStarted(run.isStarted());
+    }
+    run.instance().flatMap(Instance::user).ifPresent(user -> user.addTo(status));
+    boolean recursive = run.instance().filter(Instance::recursiveIfPossible).isPresent();
+    run.spec().definition().volumeMounts().forEach(each -> status.editVolumeMounts().add(mount(each, recursive)));
+    return status;
+  }
+
+  /** An init container that is through counts as ready, an ephemeral one never does. */
+  private static boolean isReady(ContainerRun run) {
+    return switch (run.spec().role()) {
+      case INIT -> run.hasSucceeded();
+      case SIDECAR, MAIN -> run.isReady();
+      case EPHEMERAL -> false;
+    };
+  }
+
+  private static ContainerState state(ContainerRun run, PodRun pod) {
+    return switch (run.state()) {
+      case Live live -> running(live);
+      case Halting halting -> running(halting.was());
+      case Done _ -> run.last().map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
+      case Crashed _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
+      case Idle _ when pod.stage() instanceof Suspended ->
+          waiting("NodeShutdown", "The container starts when its node has booted.");
+      case Idle _ when run.last().isPresent() && pod.spec().mayRestartAll() ->
+          waiting(RestartAll.WAITING, "The container is removed because RestartAllContainers in place");
+      case Idle _, Fetching _, Creating _ ->
+          wouldBeFinal(run, pod) ? waiting("ContainerCreating", "") : ended(run, pod);
+      case FetchFailed failed -> waiting(failed.reason(), failed.message());
+      case FetchDelayed delayed -> waiting("ImagePullBackOff",
+          "Back-off pulling image \"" + delayed.image() + "\": ErrImagePull: " + delayed.message());
+      case CreateFailed failed -> waiting(failed.reason(), failed.message());
+    };
+  }
+
+  /** Until it runs again, a container that ended is shown as it ended. */
+  private static ContainerState ended(ContainerRun run, PodRun pod) {
+    return run.last().map(ContainerStatuses::terminated).orElseGet(() -> waiting(
+        pod.inits().findAny().isPresent() ? "PodInitializing" : "ContainerCreating", ""));
+  }
+
+  /** Whether the API or the next agent could take the container for finished if its state showed its last end. */
+  private static boolean wouldBeFinal(ContainerRun run, PodRun pod) {
+    return run.last().filter(end -> pod.spec().mayRestartAll()
+        || (run.is(ContainerRole.MAIN) && !run.spec().startsAgain(end.exitCode(), pod.spec().restartPolicy())))
+        .isPresent();
+  }
+
+  private static boolean isPaused(ContainerRun run) {
+    return !run.crashes().delay().isZero();
+  }
+
+  private static ContainerState paused(ContainerRun run, PodRun pod) {
+    var spec = pod.spec();
+    return waiting("CrashLoopBackOff", "back-off %s restarting failed container=%s pod=%s_%s(%s)".formatted(
+        GoDuration.format(run.crashes().delay()), run.name(), spec.name(), spec.namespace(), spec.uid()));
+  }
+
+  /** The newest end that {@code state} does not show. */
+  private static ContainerState lastState(ContainerRun run, PodRun pod) {
+    boolean further = switch (run.state()) {
+      case Live _, Halting _, FetchFailed _, FetchDelayed _, CreateFailed _ -> true;
+      case Crashed _ -> isPaused(run);
+      case Idle _ -> pod.stage() instanceof Suspended || wouldBeFinal(run, pod);
+      case Fetching _, Creating _ -> wouldBeFinal(run, pod);
+      case Done _ -> false;
+    };
+    return (further ? run.last() : run.beforeLast())
+        .map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
+  }
+
+  private static ContainerState running(Live live) {
+    return ContainerState.empty().setRunning(ContainerStateRunning.empty().setStartedAt(live.startedAt()));
+  }
+
+  private static ContainerState waiting(String reason, String message) {
+    return ContainerState.empty()
+        .setWaiting(ContainerStateWaiting.empty().setReason(reason).setMessage(message).omitEmpty());
+  }
+
+  private static ContainerState terminated(Termination how) {
+    var terminated = ContainerStateTerminated.empty().setExitCode(how.exitCode()).setReason(how.reason())
+        .setMessage(how.message()).setStartedAt(how.startedAt()).setFinishedAt(how.finishedAt())
+        .setContainerID(how.id()).omitEmpty();
+    if (how.startedAt().equals(Instant.EPOCH)) {
+      terminated.setNull(ContainerStateTerminated.STARTED_AT_FIELD);
+    }
+    if (how.finishedAt().equals(Instant.EPOCH)) {
+      terminated.setNull(ContainerStateTerminated.FINISHED_AT_FIELD);
+    }
+    return ContainerState.empty().setTerminated(terminated);
+  }
+
+  /** Since 1.31, kubelet reports for each read-only mount whether it is recursive. */
+  private static VolumeMountStatus mount(VolumeMount asked, boolean recursiveIfPossible) {
+    var mount = VolumeMountStatus.empty().setName(asked.name()).setMountPath(asked.mountPath());
+    if (asked.readOnly()) {
+      var mode = asked.recursiveReadOnly().orElse("");
+      boolean recursive = mode.equals("Enabled") || (mode.equals("IfPossible") && recursiveIfPossible);
+      mount.setReadOnly(true).setRecursiveReadOnly(recursive ? "Enabled" : "Disabled");
+    }
+    return mount;
+  }
+}

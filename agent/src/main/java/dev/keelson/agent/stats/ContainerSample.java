@@ -1,0 +1,23 @@
+package dev.keelson.agent.stats;
+
+import dev.keelson.agent.cgroup.Transfers;
+import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.orchestrator.types.core.v1.Container;
+import java.time.Instant;
+
+/**
+ * The resource usage of a container at one moment.
+ *
+ * @param name {@link #SANDBOX} for the one that holds the pod's namespaces
+ * @param group the path of its cgroup
+ * @param spec as the pod has it; absent for a sandbox
+ */
+record ContainerSample(String name, String id, String group, String image, Instant startedAt, Container spec,
+    Usage usage, Transfers transfers) {
+  /** As dashboards know it, to leave it out. */
+  static final String SANDBOX = "POD";
+
+  boolean isSandbox() {
+    return name.equals(SANDBOX);
+  }
+}

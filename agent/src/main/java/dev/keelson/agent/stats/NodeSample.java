@@ -1,0 +1,13 @@
+package dev.keelson.agent.stats;
+
+import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.agent.node.machine.Capacity;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The resource usage of a node and its pods at one moment.
+ *
+ * @param interfaces of the machine's own network
+ */
+record NodeSample(String name, Instant startedAt, Usage usage, List<InterfaceSample> interfaces, Capacity swap) {}

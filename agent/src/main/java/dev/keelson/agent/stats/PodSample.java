@@ -1,0 +1,26 @@
+package dev.keelson.agent.stats;
+
+import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.util.List;
+
+/**
+ * The resource usage of a pod at one moment.
+ *
+ * @param group where it is among the control groups
+ * @param interfaces none for pods on the node's own network
+ */
+record PodSample(Pod pod, String group, Usage usage, List<ContainerSample> containers,
+    List<InterfaceSample> interfaces) {
+  String namespace() {
+    return pod.namespace();
+  }
+
+  String name() {
+    return pod.name();
+  }
+
+  String uid() {
+    return pod.uid();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.keelson.orchestrator.subresource;
+
+import dev.keelson.orchestrator.pod.DisruptionBudgets;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.status.Cause;
+import dev.keelson.orchestrator.status.Details;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
+import dev.keelson.orchestrator.types.policy.v1.UnhealthyPodEvictionPolicyType;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks whether disruption budgets allow deleting a pod (registry/core/pod's EvictionREST). */
+public final class PodEviction {
+  /** With a number of seconds, clients retry silently, which only helps if nothing but time is needed. */
+  private static final int NOT_BY_ITSELF = 0;
+
+  /** For a controller to come to it. */
+  private static final int SOON_SECONDS = 10;
+
+  private PodEviction() {}
+
+  /** Whether no budget has to be asked: the pod does no work. */
+  public static boolean isFree(Pod pod) {
+    return PodPhases.isEnded(pod) || pod.status().phase() == PodPhase.PENDING || pod.isDeleting();
+  }
+
+  /**
+   * The budget that protects a pod.
+   *
+   * @throws Refusal 500 if there is more than one
+   */
+  public static Optional<PodDisruptionBudget> budget(Pod pod, List<PodDisruptionBudget> budgets) {
+    var matching = budgets.stream().filter(budget -> DisruptionBudgets.protects(budget, pod)).toList();
+    if (matching.size() > 1) {
+      throw new Refusal(Reason.INTERNAL_ERROR, "This pod has more than one PodDisruptionBudget, which the eviction"
+          + " subresource does not support.");
+    }
+    return matching.stream().findFirst();
+  }
+
+  /** Whether the budget lets a pod go that is not ready anyway (spec.unhealthyPodEvictionPolicy). */
+  public static boolean letsUnhealthyGo(Pod pod, PodDisruptionBudget budget) {
+    if (pod.status().isTrue("Ready")) {
+      return false;
+    }
+    var policy = budget.spec().unhealthyPodEvictionPolicy();
+    var status = budget.status();
+    int desired = status.desiredHealthy();
+    boolean healthy = desired > 0 && status.currentHealthy() >= desired;
+    return policy == UnhealthyPodEvictionPolicyType.ALWAYS_ALLOW || healthy;
+  }
+
+  /**
+   * The budget with one disruption less to give.
+   *
+   * @throws Refusal 429 when there is none left, or when the budget's controller has not seen its last change
+   */
+  public static PodDisruptionBudget charged(PodDisruptionBudget budget, String pod, Instant now) {
+    var status = budget.status();
+    var name = budget.name();
+    if (status.observedGeneration() < budget.metadata().generation()) {
+      throw refused("The disruption budget %s is still being processed by the server.".formatted(name), SOON_SECONDS);
+    }
+    if (status.disruptionsAllowed() <= 0) {
+      throw refused("The disruption budget %s needs %d healthy pods and has %d currently".formatted(
+          name, status.desiredHealthy(), status.currentHealthy()), NOT_BY_ITSELF);
+    }
+    var charged = budget.copy();
+    var counts = charged.editStatus();
+    counts.setDisruptionsAllowed(status.disruptionsAllowed() - 1);
+    counts.editDisruptedPods().put(pod, now);
+    DisruptionBudgets.putCondition(counts, now);
+    return charged;
+  }
+
+  /** Sets the condition from which Jobs' failure policies and other clients learn why the pod is terminating. */
+  public static void mark(Pod pod, Instant now) {
+    var conditions = pod.editStatus().editConditions();
+    var condition = conditions.find("DisruptionTarget").orElseGet(PodCondition::empty);
+    if (condition.isEmpty()) {
+      conditions.add(condition);
+    }
+    if (!condition.isTrue()) {
+      condition.setNull(PodCondition.LAST_PROBE_TIME_FIELD);
+      condition.setLastTransitionTime(now);
+    }
+    condition.setType("DisruptionTarget").setStatus("True")
+        .setReason("EvictionByEvictionAPI").setMessage("Eviction API: evicting");
+  }
+
+  private static Refusal refused(String why, int retryAfterSeconds) {
+    return new Refusal(Reason.TOO_MANY_REQUESTS, "Cannot evict pod as it would violate the pod's disruption budget.",
+        new Details("", "", "", "", List.of(new Cause("DisruptionBudget", why, "")), retryAfterSeconds));
+  }
+}

@@ -1,0 +1,85 @@
+package dev.keelson.orchestrator.controller.autoscale;
+
+import dev.keelson.base.GoDuration;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.metrics.v1beta1.PodMetrics;
+import dev.keelson.orchestrator.value.Quantity;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Reads the usage of pods from the resource metrics API. */
+final class ResourceMetrics {
+  private static final ResourceType TYPE = new ResourceType("metrics.k8s.io", "v1beta1", "pods", "PodMetrics");
+  private static final Duration USUAL_WINDOW = Duration.ofMinutes(1);
+
+  private final ApiClient client;
+
+  ResourceMetrics(ApiClient client) {
+    this.client = client;
+  }
+
+  /**
+   * Usage by the pod's name.
+   *
+   * @param container whose usage counts; empty for the whole pod
+   * @throws UsagePlan.Unknown if there are no measurements
+   */
+  Map<String, Measured> of(String namespace, String selector, String resource, String container) {
+    var measured = new HashMap<String, Measured>();
+    for (var pod : list(namespace, selector, resource)) {
+      use(pod, resource, container).ifPresent(milli -> measured.put(pod.name(), new Measured(
+          milli, Measured.timeOf(pod), window(pod.window()))));
+    }
+    if (measured.isEmpty()) {
+      throw unknown(resource, "no metrics returned from resource metrics API");
+    }
+    return measured;
+  }
+
+  private List<PodMetrics> list(String namespace, String selector, String resource) {
+    try {
+      return client.list(TYPE, new Selection(namespace, selector, "")).items().stream().map(PodMetrics::of).toList();
+    } catch (Refusal refusal) {
+      // client-go's message for a group that is not served.
+      var why = refusal.reason() == Reason.NOT_FOUND
+          ? "the server could not find the requested resource (get pods.metrics.k8s.io)" : refusal.text();
+      throw unknown(resource, "unable to fetch metrics from resource metrics API: " + why);
+    } catch (Unreachable silent) {
+      throw unknown(resource, "unable to fetch metrics from resource metrics API: " + silent.getMessage());
+    }
+  }
+
+  private static UsagePlan.Unknown unknown(String resource, String why) {
+    return new UsagePlan.Unknown("unable to get metrics for resource " + resource + ": " + why);
+  }
+
+  /** Empty when a container is not measured: half of a pod says nothing. */
+  private static OptionalLong use(PodMetrics pod, String resource, String container) {
+    long sum = 0;
+    var found = false;
+    for (var each : pod.containers()) {
+      if (container.isEmpty() || each.name().equals(container)) {
+        var usage = each.usage().texts().get(resource);
+        if (usage == null) {
+          return OptionalLong.empty();
+        }
+        sum += Quantity.parse(usage).milliValue();
+        found = true;
+      }
+    }
+    return found ? OptionalLong.of(sum) : OptionalLong.empty();
+  }
+
+  /** Go's duration, of which metrics-server writes minutes and seconds with a fraction: {@code 1m0.5s}. */
+  private static Duration window(String text) {
+    return GoDuration.find(text).orElse(USUAL_WINDOW);
+  }
+}

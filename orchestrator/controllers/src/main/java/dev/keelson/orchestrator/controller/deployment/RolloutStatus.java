@@ -1,0 +1,76 @@
+package dev.keelson.orchestrator.controller.deployment;
+
+import dev.keelson.orchestrator.controller.pods.Condition;
+import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStatus;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetCondition;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSetStatus;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Computes the status of a Deployment (kubernetes' calculateStatus and checkPausedConditions). */
+final class RolloutStatus {
+  private RolloutStatus() {}
+
+  /**
+   * The status before this pass looked at what its ReplicaSets do: as it was, and whether it is paused.
+   */
+  static DeploymentStatus begin(Deployment deployment, Instant now) {
+    var status = deployment.status().copy();
+    var reason = DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
+    boolean paused = deployment.spec().paused();
+    boolean reportedPaused = reason.equals("DeploymentPaused");
+    // A rollout that exceeded its deadline is reported as such, even if it is paused.
+    if (!Progress.isMeasured(deployment) || reason.equals(Progress.TIMED_OUT) || paused == reportedPaused) {
+      return status;
+    }
+    DeploymentConditions.put(status, paused
+        ? progressing("DeploymentPaused", "Deployment is paused")
+        : progressing("DeploymentResumed", "Deployment is resumed"), now);
+    return status;
+  }
+
+  private static Condition progressing(String reason, String message) {
+    return new Condition(DeploymentConditions.PROGRESSING, "Unknown", reason, message);
+  }
+
+  /** Counts what there is; the other conditions stay. */
+  static DeploymentStatus counted(Rollout rollout, DeploymentStatus begun, Instant now) {
+    var all = rollout.all();
+    int available = Sets.sum(all, ReplicaSetStatus::availableReplicas);
+    var status = begun.copy()
+        .setObservedGeneration(rollout.deployment().metadata().generation())
+        .setReplicas(Sets.sum(all, ReplicaSetStatus::replicas))
+        .setUpdatedReplicas(rollout.newest().map(set -> set.status().replicas()).orElse(0))
+        .setReadyReplicas(Sets.sum(all, ReplicaSetStatus::readyReplicas))
+        .setAvailableReplicas(available)
+        .setUnavailableReplicas(Math.max(0, Sets.replicas(all) - available))
+        .omitEmpty();
+    // The sets lack it on a server that drops the field.
+    if (status.hasTerminatingReplicas() || all.stream().anyMatch(set -> set.status().hasTerminatingReplicas())) {
+      status.setTerminatingReplicas(Sets.sum(all, each -> each.terminatingReplicas().orElse(0)));
+    }
+    boolean enough = available >= rollout.bounds().leastAvailable();
+    DeploymentConditions.put(status, enough
+        ? new Condition(DeploymentConditions.AVAILABLE, "True", "MinimumReplicasAvailable",
+            "Deployment has minimum availability.")
+        : new Condition(DeploymentConditions.AVAILABLE, "False", "MinimumReplicasUnavailable",
+            "Deployment does not have minimum availability."), now);
+    return status;
+  }
+
+  /** Reports a failure of its ReplicaSets, first of the newest one. */
+  static void putFailure(Rollout rollout, DeploymentStatus status) {
+    var failure = rollout.newest().stream().flatMap(set -> failure(set).stream()).findFirst()
+        .or(() -> rollout.old().stream().flatMap(set -> failure(set).stream()).findFirst());
+    failure.ifPresentOrElse(
+        condition -> DeploymentConditions.putForeign(status, condition),
+        () -> Conditions.remove(status, DeploymentConditions.FAILURE));
+  }
+
+  private static Optional<ReplicaSetCondition> failure(ReplicaSet set) {
+    return set.status().condition(DeploymentConditions.FAILURE);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.keelson.orchestrator.controller.history;
+
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.meta.v1.LabelSelector;
+
+/**
+ * The fields of a DaemonSet or StatefulSet that its revisions depend on.
+ *
+ * @param collisions how often a hash was met that meant something else
+ */
+public record RevisionOwner(ApiObject object, LabelSelector selector, PodTemplateSpec template, int collisions) {
+  public static RevisionOwner of(DaemonSet set) {
+    return new RevisionOwner(
+        set, set.spec().selector(), set.spec().template(), set.status().collisionCount().orElse(0));
+  }
+
+  public static RevisionOwner of(StatefulSet set) {
+    return new RevisionOwner(
+        set, set.spec().selector(), set.spec().template(), set.status().collisionCount().orElse(0));
+  }
+}

@@ -1,0 +1,15 @@
+package dev.keelson.orchestrator.pod;
+
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+
+/** Interprets {@code status.phase} of a pod. */
+public final class PodPhases {
+  private PodPhases() {}
+
+  /** Whether it will never run again, and has given back all that it took. */
+  public static boolean isEnded(Pod pod) {
+    var phase = pod.status().phase();
+    return phase == PodPhase.SUCCEEDED || phase == PodPhase.FAILED;
+  }
+}

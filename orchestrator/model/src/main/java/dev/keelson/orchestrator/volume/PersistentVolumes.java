@@ -1,0 +1,67 @@
+package dev.keelson.orchestrator.volume;
+
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.value.Quantity;
+import java.util.Optional;
+
+/** What a PersistentVolume offers, and whether it fits a claim. */
+public final class PersistentVolumes {
+  private PersistentVolumes() {}
+
+  public static String storageClass(PersistentVolume volume) {
+    var old = volume.annotation(VolumeAnnotations.OLD_CLASS);
+    return old.isEmpty() ? volume.spec().storageClassName() : old;
+  }
+
+  public static Quantity capacity(PersistentVolume volume) {
+    return volume.spec().capacity().getOrZero("storage");
+  }
+
+  /** The node whose agent has provisioned the volume and has to delete it now; empty if there is none. */
+  public static Optional<String> nodeToDeleteIt(PersistentVolume volume) {
+    boolean due = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER)
+        && volume.status().phase() == PersistentVolumePhase.RELEASED
+        && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE;
+    return !due ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().findFirst()
+        .flatMap(term -> term.matchExpressions().stream().findFirst())
+        .flatMap(expression -> expression.values().stream().findFirst()).filter(node -> !node.isEmpty());
+  }
+
+  public static boolean isFree(PersistentVolume volume) {
+    return !volume.spec().hasClaimRef();
+  }
+
+  /** Whether it belongs to this claim: by name, and also by uid once the claim was seen. */
+  public static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+    var reference = volume.spec().claimRef();
+    return reference.name().equals(claim.name()) && reference.namespace().equals(claim.namespace())
+        && (reference.uid().isEmpty() || reference.uid().equals(claim.uid()));
+  }
+
+  /** Why the volume does not fit the claim, apart from being in use; empty if it fits. */
+  public static String mismatch(PersistentVolume volume, PersistentVolumeClaim claim) {
+    if (capacity(volume).compareTo(VolumeClaims.requested(claim)) < 0) {
+      return "requested PV is too small";
+    }
+    if (!storageClass(volume).equals(VolumeClaims.storageClass(claim))) {
+      return "storageClassName does not match";
+    }
+    if (!hasAttributesOf(volume, claim)) {
+      return "volumeAttributesClassName does not match";
+    }
+    if (volume.spec().volumeMode().orElse(PersistentVolumeMode.FILESYSTEM)
+        != claim.spec().volumeMode().orElse(PersistentVolumeMode.FILESYSTEM)) {
+      return "incompatible volumeMode";
+    }
+    return volume.spec().accessModes().texts().containsAll(claim.spec().accessModes().texts())
+        ? "" : "incompatible accessMode";
+  }
+
+  static boolean hasAttributesOf(PersistentVolume volume, PersistentVolumeClaim claim) {
+    return AttributesClasses.wanted(volume).equals(AttributesClasses.wanted(claim));
+  }
+}
