@@ -21,6 +21,7 @@ suites_covering() {
     docs/* | *.md) ;; # the core checks the other generated pages
     store/* | raft/* | api/*) echo store api ;;
     etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
+    orchestrator/generator/*/tables/*) ;; # its output is committed
     orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials ;;
     orchestrator/* | agent/*) echo api nodes install tutorials console ;;
     setup/*) echo api install ;;

@@ -153,6 +153,11 @@ final class ArchitectureTest {
       .that(inModel())
       .should().dependOnClassesThat(resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())));
 
+  /** The model is compiled with the generator on its class path, but the generator is not shipped. */
+  @ArchTest
+  static final ArchRule nothing_depends_on_the_generator =
+      onlyIn("dev.keelson.orchestrator.generator..", "dev.keelson.orchestrator.generator..");
+
   /** Other packages that need the runtime declare an interface for it. */
   @ArchTest
   static final ArchRule only_cri_and_runtime_use_the_messages_of_the_container_runtime =
