@@ -8,12 +8,15 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +131,20 @@ final class DeviceAllocationTest {
       assertFalse(cluster.pod(order.getLast()).path("status").has("extendedResourceClaimStatus"));
       cluster.await("one claim",
           () -> cluster.admin().list(ResourceTypes.RESOURCE_CLAIMS, Selection.ALL).items().size() == 1);
+    }
+  }
+
+  @Test
+  void a_new_class_counts_only_from_the_next_attempt() throws InterruptedException {
+    try (var cluster = new SmallCluster(directory);
+        var informers = new InformerPool(cluster.admin(), new SplittableRandom(1)).open()) {
+      var devices = new InformedDevices(informers, InstantSource.system());
+      assertEquals(List.of(), devices.classes());
+      deviceClass(cluster);
+      cluster.await("the class is cached", () -> !informers.of(ResourceTypes.DEVICE_CLASSES).all().isEmpty());
+      assertEquals(List.of(), devices.classes());
+      devices.beginAttempt();
+      assertEquals(1, devices.classes().size());
     }
   }
 

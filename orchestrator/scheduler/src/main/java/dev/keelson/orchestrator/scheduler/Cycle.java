@@ -84,6 +84,7 @@ final class Cycle implements AutoCloseable {
       queue.remove(pod.uid());
       return;
     }
+    deviceObjects.beginAttempt();
     var classes = ExtendedClaim.classes(pod, deviceObjects);
     var allocates = pod.demand().devices().isEmpty() && classes.isEmpty() ? Optional.<DynamicResources>empty()
         : profile.filters().stream().filter(DynamicResources.class::isInstance).map(DynamicResources.class::cast)

@@ -32,11 +32,17 @@ final class InformedDevices implements DeviceObjects {
   private final Map<String, AllocationResult> assumed = new HashMap<>();
 
   private @Nullable Inventory inventory;
+  private @Nullable List<DeviceClass> classes;
 
   /** It starts no informer until it is asked. */
   InformedDevices(Informers informers, InstantSource clock) {
     this.clock = clock;
     this.informers = informers;
+  }
+
+  /** An attempt reads the classes once. If only its filters saw a new one, the pod would be bound without a device. */
+  void beginAttempt() {
+    classes = null;
   }
 
   void slicesChanged() {
@@ -85,7 +91,10 @@ final class InformedDevices implements DeviceObjects {
 
   @Override
   public List<DeviceClass> classes() {
-    return informers.of(DeviceClass.TYPE).all();
+    if (classes == null) {
+      classes = informers.of(DeviceClass.TYPE).all();
+    }
+    return classes;
   }
 
   @Override
