@@ -85,7 +85,7 @@ final class Options {
         --rounds     How often the sides take turns (default: 3).
         --scale      Number of requests in each measurement, in percent of the default.
         --seconds    Duration of a profile (default: 15).
-        --idle       Seconds for which cold members are idle before the first put (default: 25).
+        --idle       Seconds for which new members are idle before cold or idle measures them (default: 25).
         --warm-up    Seconds of warm-up for both sides together; the last pass is completed (default: 150).
         --rest       Seconds of each measurement at rest, which begins after half that time (default: 40).
         --nodes, --pods
