@@ -67,36 +67,35 @@ public final class ApprovalController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    return requests.get(key).map(object -> {
-      var request = new Request(object);
+    return requests.get(key).map(Request::new).map(request -> {
       if (!request.certificate().isEmpty() || request.isApproved() || request.isDenied()) {
         return Outcome.SETTLED;
       }
       if (fits(request, Signer.KUBE_APISERVER_CLIENT_KUBELET)) {
-        review(key, object, request);
+        review(request);
       } else if (fits(request, Signer.KUBELET_SERVING) && request.parsed().commonName().equals(request.user())) {
-        return reviewServing(key, object, request);
+        return reviewServing(request);
       }
       return Outcome.SETTLED;
     }).orElse(Outcome.SETTLED);
   }
 
   /** A request that breaks the rules stays pending, so that an administrator can approve it. */
-  private Outcome reviewServing(ObjectKey key, CertificateSigningRequest object, Request request) {
+  private Outcome reviewServing(Request request) {
     var node = request.user().substring(Names.NODE_PREFIX.length());
     var objection = ServingRules.objection(node, request.parsed().names(), nodes, apiAddresses());
     if (objection.isEmpty()) {
-      approve(key, object, "Auto approving kubelet serving certificate for the node's own name and addresses.");
+      approve(request, "Auto approving kubelet serving certificate for the node's own name and addresses.");
       return Outcome.SETTLED;
     }
-    var created = object.metadata().creationTimestamp().orElseThrow();
+    var created = request.object().metadata().creationTimestamp().orElseThrow();
     var age = Duration.between(created, clock.instant());
     if (age.abs().compareTo(CACHE_LAG_MAX) < 0) {
       return Outcome.checkAgainAfter(RECHECK_SOON);
     }
     if (age.compareTo(RECHECK) < 0) {
-      LOG.warn("The serving certificate request {} of node {} needs manual approval: {}", key.name(), node,
-          objection.get());
+      LOG.warn("The serving certificate request {} of node {} needs manual approval: {}", request.object().name(),
+          node, objection.get());
     }
     return Outcome.checkAgainAfter(RECHECK);
   }
@@ -127,16 +126,16 @@ public final class ApprovalController implements Controller {
     }
   }
 
-  private void review(ObjectKey key, CertificateSigningRequest object, Request request) {
+  private void review(Request request) {
     SigningRequest parsed = request.parsed();
-    if (parsed.commonName().equals(request.user()) && isAllowed(object, "selfnodeclient")) {
-      approve(key, object, "Auto approving self kubelet client certificate after SubjectAccessReview.");
-    } else if (isAllowed(object, "nodeclient")) {
+    if (parsed.commonName().equals(request.user()) && isAllowed(request, "selfnodeclient")) {
+      approve(request, "Auto approving self kubelet client certificate after SubjectAccessReview.");
+    } else if (isAllowed(request, "nodeclient")) {
       var node = parsed.commonName().replaceFirst("^system:node:", "");
       if (request.user().startsWith("system:bootstrap:") && isReady(node)) {
-        decide(key, object, new Condition("Denied", "True", "NodeNameInUse", nameInUse(node)));
+        decide(request, new Condition("Denied", "True", "NodeNameInUse", nameInUse(node)));
       } else {
-        approve(key, object, "Auto approving kubelet client certificate after SubjectAccessReview.");
+        approve(request, "Auto approving kubelet client certificate after SubjectAccessReview.");
       }
     }
   }
@@ -152,9 +151,9 @@ public final class ApprovalController implements Controller {
         .filter(object -> !RestoreNotice.isUnclaimed(object) && object.status().isTrue("Ready")).isPresent();
   }
 
-  private boolean isAllowed(CertificateSigningRequest object, String subresource) {
+  private boolean isAllowed(Request request, String subresource) {
     var review = SubjectAccessReview.empty();
-    var from = object.spec();
+    var from = request.object().spec();
     var spec = review.editSpec().setUser(from.username());
     if (from.hasUid()) {
       spec.setUid(from.uid());
@@ -165,14 +164,14 @@ public final class ApprovalController implements Controller {
     return client.create(SubjectAccessReview.TYPE, "", review).status().allowed();
   }
 
-  private void approve(ObjectKey key, CertificateSigningRequest object, String message) {
-    decide(key, object, new Condition("Approved", "True", "AutoApproved", message));
+  private void approve(Request request, String message) {
+    decide(request, new Condition("Approved", "True", "AutoApproved", message));
   }
 
-  private void decide(ObjectKey key, CertificateSigningRequest object, Condition decision) {
-    var decided = object.copy();
+  private void decide(Request request, Condition decision) {
+    var decided = request.object().copy();
     var now = clock.instant();
     Conditions.put(decided.editStatus(), decision, now).setLastUpdateTime(now);
-    client.put(CertificateSigningRequest.TYPE, key, "approval", decided);
+    client.put(CertificateSigningRequest.TYPE, ObjectKey.of(decided), "approval", decided);
   }
 }
