@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -16,13 +17,12 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -103,7 +103,7 @@ public final class PodGcController implements Controller {
         PodGcPlan.outOfService(all, nodes.all()).stream()
             .map(pod -> attempt(() -> end(pod, "PodGC: node out-of-service"))),
         PodGcPlan.orphaned(all, gone).stream().map(pod -> attempt(() -> end(pod, "PodGC: node no longer exists"))),
-        PodGcPlan.unscheduled(all).stream().map(pod -> attempt(() -> endUnscheduled(pod))))
+        PodGcPlan.unscheduled(all).stream().map(pod -> attempt(() -> failAndDelete(pod, PodStatus.empty()))))
         .flatMap(Function.identity()).flatMap(Optional::stream).toList();
     return failures.isEmpty() ? Outcome.SETTLED : new Outcome.RetryWithBackoff(failures.getFirst());
   }
@@ -124,24 +124,18 @@ public final class PodGcController implements Controller {
 
   /** A pod that has not ended counts as failed, because its node will never report. */
   private void end(Pod pod, String message) {
-    if (!PodPhases.isEnded(pod)) {
-      var body = Pod.empty();
-      body.editMetadata().setUid(pod.uid());
-      var condition = PodCondition.empty().setType("DisruptionTarget").setStatus("True").setReason("DeletionByPodGC")
-          .setMessage(message).setLastTransitionTime(clock.instant());
-      Conditions.observe(condition, pod);
-      Conditions.observe(body.editStatus().setPhase(PodPhase.FAILED).setConditions(List.of(condition)), pod);
-      client.patch(Pod.TYPE, ObjectKey.of(pod), Patch.strategic(body).status());
-    }
-    delete(pod);
+    var status = PodStatus.empty();
+    var disrupted = new Condition("DisruptionTarget", "True", "DeletionByPodGC", message);
+    Conditions.observe(Conditions.put(status, disrupted, clock.instant()), pod);
+    failAndDelete(pod, status);
   }
 
   /** A Job that replaces only failed pods keeps its finalizer on a pod until the pod has a final phase. */
-  private void endUnscheduled(Pod pod) {
+  private void failAndDelete(Pod pod, PodStatus status) {
     if (!PodPhases.isEnded(pod)) {
-      var body = Pod.empty();
+      Conditions.observe(status.setPhase(PodPhase.FAILED), pod);
+      var body = Pod.empty().setStatus(status);
       body.editMetadata().setUid(pod.uid());
-      Conditions.observe(body.editStatus().setPhase(PodPhase.FAILED), pod);
       client.patch(Pod.TYPE, ObjectKey.of(pod), Patch.strategic(body).status());
     }
     delete(pod);
