@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
@@ -56,7 +56,7 @@ public final class EphemeralVolumeController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    pods.get(key).filter(pod -> !pod.isDeleting() && !PodPhases.isEnded(pod)).ifPresent(pod ->
+    pods.get(key).filter(Pods::isActive).ifPresent(pod ->
         pod.spec().volumes().stream().filter(Volume::hasEphemeral)
             .forEach(volume -> provide(pod, volume)));
     return Outcome.SETTLED;
