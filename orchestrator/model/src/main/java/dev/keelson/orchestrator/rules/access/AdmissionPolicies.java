@@ -143,12 +143,7 @@ final class AdmissionPolicies {
       name.invalid(Names.pathSegment(name.text()));
     }
     LabelSelectors.check(selector);
-    var action = reference.parameterNotFoundAction();
-    if (action.blank()) {
-      action.required("");
-    } else {
-      Values.supported(action, List.of("Deny", "Allow"));
-    }
+    Values.oneOf(reference.parameterNotFoundAction(), List.of("Deny", "Allow"));
   }
 
   private static void actions(ListField<FieldValue> actions) {

@@ -1,14 +1,11 @@
 package dev.keelson.orchestrator.rules.access;
 
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.WebhookClientConfigField;
 import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceConversionField;
-import dev.keelson.orchestrator.value.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.Set;
 
 /** Validates {@code spec.conversion} of a CustomResourceDefinition. Errors have the paths of v1beta1, as upstream. */
@@ -36,29 +33,17 @@ final class Conversions {
     } else {
       client.required("required when strategy is set to Webhook");
     }
-    reviewVersions(versions);
+    if (versions.blank()) {
+      versions.required("");
+    } else {
+      Webhooks.reviewVersions(versions);
+    }
   }
 
   /** It has the same fields as that of an admission webhook. */
   private static WebhookClientConfigField client(CustomResourceConversionField conversion) {
     return WebhookClientConfigField.of(
         conversion.misspelled("webhookClientConfig").with(conversion.webhook().clientConfig().node()));
-  }
-
-  private static void reviewVersions(ListField<FieldValue> versions) {
-    var seen = new HashSet<String>();
-    for (var version : versions) {
-      if (seen.add(version.text())) {
-        version.invalid(Names.oldLabel(version.text()));
-      } else {
-        version.invalid("duplicate version");
-      }
-    }
-    if (seen.isEmpty()) {
-      versions.required("");
-    } else if (!seen.contains("v1") && !seen.contains("v1beta1")) {
-      versions.invalid("must include at least one of v1, v1beta1");
-    }
   }
 
   /** Manifests often have a placeholder that a controller replaces. It must not replace a working bundle again. */

@@ -26,7 +26,7 @@ final class MutatingPolicies {
       spec.mutations().required("mutations must contain at least one item");
     }
     spec.mutations().forEach(MutatingPolicies::mutation);
-    oneOf(spec.reinvocationPolicy(), Set.of("IfNeeded", "Never"));
+    Values.oneOf(spec.reinvocationPolicy(), Set.of("IfNeeded", "Never"));
   }
 
   static void binding(MutatingAdmissionPolicyBindingField binding) {
@@ -45,7 +45,7 @@ final class MutatingPolicies {
     var type = mutation.patchType();
     var fields = new TreeMap<String, FieldValue>(
         Map.of("ApplyConfiguration", mutation.applyConfiguration(), "JSONPatch", mutation.jsonPatch()));
-    oneOf(type, fields.keySet());
+    Values.oneOf(type, fields.keySet());
     if (!fields.containsKey(type.text())) {
       return;
     }
@@ -56,13 +56,5 @@ final class MutatingPolicies {
         field.invalid("must not be specified when patchType is " + type.text());
       }
     });
-  }
-
-  private static void oneOf(FieldValue field, Set<String> values) {
-    if (field.blank()) {
-      field.required("");
-    } else {
-      Values.supported(field, values);
-    }
   }
 }

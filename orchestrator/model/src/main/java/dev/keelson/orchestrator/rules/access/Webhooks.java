@@ -62,7 +62,7 @@ final class Webhooks {
     client(webhook.clientConfig());
   }
 
-  private static void reviewVersions(ListField<FieldValue> versions) {
+  static void reviewVersions(ListField<FieldValue> versions) {
     var seen = new HashSet<String>();
     for (var version : versions) {
       if (seen.add(version.text())) {

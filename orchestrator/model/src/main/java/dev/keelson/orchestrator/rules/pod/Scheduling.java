@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.rules.fields.core.v1.PodAffinityTermField;
 import dev.keelson.orchestrator.rules.fields.core.v1.PodSchedulingGateField;
 import dev.keelson.orchestrator.rules.fields.core.v1.TolerationField;
 import dev.keelson.orchestrator.rules.fields.core.v1.TopologySpreadConstraintField;
+import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorRequirementField;
 import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.Names;
@@ -58,16 +59,8 @@ public final class Scheduling {
   private static void nodeRequirement(NodeSelectorRequirementField requirement, boolean strict) {
     var values = requirement.values();
     switch (requirement.operator().text()) {
-      case "In", "NotIn" -> {
-        if (values.blank()) {
-          values.required("must be specified when `operator` is 'In' or 'NotIn'");
-        }
-      }
-      case "Exists", "DoesNotExist" -> {
-        if (!values.blank()) {
-          values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
-        }
-      }
+      case "In", "NotIn", "Exists", "DoesNotExist" ->
+          LabelSelectors.valueCount(LabelSelectorRequirementField.of(requirement));
       case "Gt", "Lt" -> {
         if (values.size() != 1) {
           values.required("must be specified single value when `operator` is 'Lt' or 'Gt'");

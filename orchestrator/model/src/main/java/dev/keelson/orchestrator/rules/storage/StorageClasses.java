@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.DriverNames;
+import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.ListField;
 import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
@@ -34,12 +35,7 @@ final class StorageClasses {
   private StorageClasses() {}
 
   static void check(StorageClassField storageClass) {
-    var provisioner = storageClass.provisioner();
-    if (provisioner.blank()) {
-      provisioner.required("");
-    } else {
-      Values.qualifiedName(provisioner.with(TextNode.valueOf(provisioner.text().toLowerCase(Locale.ROOT))));
-    }
+    provisioner(storageClass.provisioner());
     if (storageClass.parameters().size() > PARAMETERS_MAX) {
       storageClass.parameters().tooLong(PARAMETERS_MAX);
     }
@@ -55,6 +51,15 @@ final class StorageClasses {
         storageClass.parameters().invalid("", "field can not be empty.");
       }
       topologies(storageClass.allowedTopologies());
+    }
+  }
+
+  /** Also the driver of a VolumeAttributesClass. */
+  static void provisioner(FieldValue provisioner) {
+    if (provisioner.blank()) {
+      provisioner.required("");
+    } else {
+      Values.qualifiedName(provisioner.with(TextNode.valueOf(provisioner.text().toLowerCase(Locale.ROOT))));
     }
   }
 
@@ -77,12 +82,16 @@ final class StorageClasses {
   }
 
   static void changed(StorageClassField storageClass, StorageClassField old) {
-    for (var field : List.of(storageClass.parameters(), storageClass.provisioner(), storageClass.reclaimPolicy())) {
+    forbidUpdates(old, storageClass.parameters(), storageClass.provisioner(), storageClass.reclaimPolicy());
+    Values.unchanged(storageClass.volumeBindingMode(), old.volumeBindingMode());
+  }
+
+  static void forbidUpdates(FieldValue old, FieldValue... fields) {
+    for (var field : fields) {
       if (!SemanticEquality.same(field.node(), field.in(old).node()) || !field.keys().equals(field.in(old).keys())) {
         field.forbidden("updates to " + field.fieldName() + " are forbidden.");
       }
     }
-    Values.unchanged(storageClass.volumeBindingMode(), old.volumeBindingMode());
   }
 
   static void driver(CSIDriverField driver) {

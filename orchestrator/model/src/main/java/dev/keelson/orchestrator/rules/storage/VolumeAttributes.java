@@ -1,15 +1,11 @@
 package dev.keelson.orchestrator.rules.storage;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
-import dev.keelson.orchestrator.rules.check.SemanticEquality;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
 import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
 import dev.keelson.orchestrator.rules.fields.storage.v1.VolumeAttributesClassField;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Locale;
 
 /** Validates VolumeAttributesClasses, and the references to them in volumes and claims. */
 final class VolumeAttributes {
@@ -19,12 +15,7 @@ final class VolumeAttributes {
   private VolumeAttributes() {}
 
   static void check(VolumeAttributesClassField attributes) {
-    var driver = attributes.driverName();
-    if (driver.blank()) {
-      driver.required("");
-    } else {
-      Values.qualifiedName(driver.with(TextNode.valueOf(driver.text().toLowerCase(Locale.ROOT))));
-    }
+    StorageClasses.provisioner(attributes.driverName());
     parameters(attributes.parameters());
   }
 
@@ -46,11 +37,7 @@ final class VolumeAttributes {
   }
 
   static void changed(VolumeAttributesClassField attributes, VolumeAttributesClassField old) {
-    for (var field : List.of(attributes.driverName(), attributes.parameters())) {
-      if (!SemanticEquality.same(field.node(), field.in(old).node()) || !field.keys().equals(field.in(old).keys())) {
-        field.forbidden("updates to " + field.fieldName() + " are forbidden.");
-      }
-    }
+    StorageClasses.forbidUpdates(old, attributes.driverName(), attributes.parameters());
   }
 
   /** A class can be taken back only as long as none was applied. */
