@@ -100,12 +100,7 @@ final class AdmissionPolicies {
 
   /** What the bindings of both kinds of policies have. */
   static void reference(ValidatingAdmissionPolicyBindingSpecField spec) {
-    var name = spec.policyName();
-    if (name.blank()) {
-      name.required("");
-    } else {
-      name.invalid(Names.subdomain(name.text()));
-    }
+    Values.required(spec.policyName(), Values::subdomain);
     if (spec.paramRef().present()) {
       parameters(spec.paramRef());
     }

@@ -33,11 +33,7 @@ final class Conversions {
     } else {
       client.required("required when strategy is set to Webhook");
     }
-    if (versions.blank()) {
-      versions.required("");
-    } else {
-      Webhooks.reviewVersions(versions);
-    }
+    Values.required(versions, Webhooks::reviewVersions);
   }
 
   /** It has the same fields as that of an admission webhook. */

@@ -36,9 +36,7 @@ final class SigningRequests {
     if (!hasBlock(spec.request(), "CERTIFICATE REQUEST")) {
       spec.request().invalid("PEM block type must be CERTIFICATE REQUEST");
     }
-    if (spec.usages().blank()) {
-      spec.usages().required("");
-    }
+    Values.requiredText(spec.usages());
     spec.usages().forEach(usage -> Values.supported(usage, USAGES));
     Values.unique(spec.usages());
     signer(spec.signerName());

@@ -89,6 +89,15 @@ public final class Values {
     }
   }
 
+  /** A blank value is reported as required, and any other is checked. */
+  public static <F extends FieldValue> void required(F value, Check<F> check) {
+    if (value.blank()) {
+      value.required("");
+    } else {
+      check.on(value);
+    }
+  }
+
   public static void label(FieldValue name) {
     name.invalid(Names.label(name.text()));
   }

@@ -70,12 +70,7 @@ final class ClaimSpecs {
 
   /** The fields that an exact request and an alternative have in common. */
   private static void demand(ExactDeviceRequestField demand) {
-    var deviceClass = demand.deviceClassName();
-    if (deviceClass.blank()) {
-      deviceClass.required("");
-    } else {
-      Values.subdomain(deviceClass);
-    }
+    Values.required(demand.deviceClassName(), Values::subdomain);
     selectors(demand.selectors());
     var mode = demand.allocationMode();
     var count = demand.count();

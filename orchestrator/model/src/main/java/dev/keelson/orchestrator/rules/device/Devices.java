@@ -86,11 +86,7 @@ final class Devices {
 
   /** A set of counters that a slice offers, or that a device consumes. */
   static void counters(FieldValue name, MapField<CounterField> counters) {
-    if (name.blank()) {
-      name.required("");
-    } else {
-      Values.label(name);
-    }
+    Values.required(name, Values::label);
     Values.requiredText(counters);
     Lists.limit(counters, ENTRIES_MAX);
     counters.keys().forEach(key -> counters.invalidKey(key, Names.label(key)));

@@ -128,12 +128,7 @@ final class Containers {
   }
 
   private static void common(ContainerField container, PodSpecField spec, VolumeNames volumes) {
-    var name = container.name();
-    if (name.blank()) {
-      name.required("");
-    } else {
-      Values.label(name);
-    }
+    Values.required(container.name(), Values::label);
     Values.requiredText(container.image());
     Values.oneOf(container.terminationMessagePolicy(), MESSAGE_POLICIES);
     Ports.check(container.ports());

@@ -33,17 +33,16 @@ final class Environment {
 
   static void variables(ListField<EnvVarField> variables, VolumeNames volumes) {
     for (var variable : variables) {
-      var name = variable.name();
-      if (name.blank()) {
-        name.required("");
-      } else {
-        name.invalid(Identifiers.environmentName(name.text()));
-      }
+      Values.required(variable.name(), Environment::variableName);
       if (variable.valueFrom().present()) {
         file(variable.valueFrom().fileKeyRef(), volumes);
         source(variable.valueFrom(), variable.value());
       }
     }
+  }
+
+  private static void variableName(FieldValue name) {
+    name.invalid(Identifiers.environmentName(name.text()));
   }
 
   private static void source(EnvVarSourceField from, FieldValue value) {
@@ -140,12 +139,7 @@ final class Environment {
     if (!reference.present()) {
       return;
     }
-    var key = reference.key();
-    if (key.blank()) {
-      key.required("");
-    } else {
-      key.invalid(Identifiers.environmentName(key.text()));
-    }
+    Values.required(reference.key(), Environment::variableName);
     var volume = reference.volumeName();
     if (volume.blank()) {
       volume.required("");
@@ -174,16 +168,12 @@ final class Environment {
   static void sources(ListField<EnvFromSourceField> sources) {
     for (var source : sources) {
       if (!source.prefix().blank()) {
-        source.prefix().invalid(Identifiers.environmentName(source.prefix().text()));
+        variableName(source.prefix());
       }
       var references = Stream.of(source.configMapRef(), source.secretRef()).filter(FieldValue::present)
           .map(LocalObjectReferenceField::of).toList();
       for (var reference : references) {
-        if (reference.name().blank()) {
-          reference.name().required("");
-        } else {
-          Values.subdomain(reference.name());
-        }
+        Values.required(reference.name(), Values::subdomain);
       }
       if (references.isEmpty()) {
         sources.invalid("", "must specify one of: `configMapRef` or `secretRef`");

@@ -96,11 +96,7 @@ final class Projections {
 
   static void keyToPath(KeyToPathField item) {
     Values.requiredText(item.key());
-    if (item.pathField().blank()) {
-      item.pathField().required("");
-    } else {
-      Paths.file(item.pathField());
-    }
+    Values.required(item.pathField(), Paths::file);
     mode(item.mode());
   }
 
@@ -109,12 +105,7 @@ final class Projections {
   }
 
   private static void downwardFile(DownwardAPIVolumeFileField item) {
-    var path = item.pathField();
-    if (path.blank()) {
-      path.required("");
-    } else {
-      Paths.file(path);
-    }
+    Values.required(item.pathField(), Paths::file);
     var field = item.fieldRef();
     var resource = item.resourceFieldRef();
     if (field.present()) {

@@ -50,11 +50,7 @@ final class Volumes {
       source(volume);
       var name = volume.name();
       InTreeVolumes.iscsiInterface(volume.iscsi(), name.text(), name);
-      if (name.blank()) {
-        name.required("");
-      } else {
-        Values.label(name);
-      }
+      Values.required(name, Values::label);
       if (names.contains(name.text())) {
         name.duplicate();
       }

@@ -21,9 +21,7 @@ final class PersistentVolumes {
 
   static void check(PersistentVolumeField volume) {
     var spec = volume.spec();
-    if (spec.accessModes().blank()) {
-      spec.accessModes().required("");
-    }
+    Values.requiredText(spec.accessModes());
     VolumeClaims.modes(spec.accessModes());
     capacity(spec.capacity());
     Values.supportedIfPresent(spec.persistentVolumeReclaimPolicy(), POLICIES);
@@ -37,9 +35,7 @@ final class PersistentVolumes {
   }
 
   private static void capacity(FieldValue capacity) {
-    if (capacity.blank()) {
-      capacity.required("");
-    }
+    Values.requiredText(capacity);
     if ((!capacity.key("storage").present() || capacity.size() > 1) && (capacity.exact() || !capacity.blank())) {
       capacity.unsupported(capacity.orEmptyMap().node(), List.of("storage"));
     }

@@ -25,9 +25,7 @@ final class Replicas {
   static void controller(ReplicationControllerField controller) {
     var spec = controller.spec();
     Values.notNegative(spec.minReadySeconds());
-    if (spec.selector().blank()) {
-      spec.selector().required("");
-    }
+    Values.requiredText(spec.selector());
     Values.notNegative(spec.replicas());
     if (!spec.template().present()) {
       spec.template().required("");
