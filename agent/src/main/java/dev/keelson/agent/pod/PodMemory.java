@@ -13,6 +13,7 @@ import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.RunSpec;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.ContainerState;
 import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -79,9 +80,7 @@ public final class PodMemory {
   }
 
   private ContainerRun container(ContainerSpec asked) {
-    var reported = status.initContainerStatuses().find(asked.name())
-        .or(() -> status.containerStatuses().find(asked.name()))
-        .or(() -> status.ephemeralContainerStatuses().find(asked.name()));
+    var reported = Containers.findStatus(status, asked.name());
     return reported.map(each -> container(asked, each)).orElseGet(() -> ContainerRun.of(asked));
   }
 

@@ -20,7 +20,7 @@ record ContainerReference(NodePod nodePod, String container) {
     }
     var pod = pod(nodePods, parts.getFirst(), parts.get(1), parts.size() == 4 ? parts.get(2) : "");
     var container = parts.getLast();
-    if (Containers.all(pod.pod().spec()).stream().noneMatch(each -> each.name().equals(container))) {
+    if (Containers.find(pod.pod().spec(), container).isEmpty()) {
       throw missing("container \"%s\" not found in pod \"%s\"".formatted(container, parts.get(1)));
     }
     return new ContainerReference(pod, container);
@@ -44,9 +44,7 @@ record ContainerReference(NodePod nodePod, String container) {
 
   /** What the pod's status says of it. */
   ContainerStatus status() {
-    var status = pod().status();
-    return status.containerStatuses().find(container).or(() -> status.initContainerStatuses().find(container))
-        .or(() -> status.ephemeralContainerStatuses().find(container)).orElse(ContainerStatus.ABSENT);
+    return Containers.findStatus(pod().status(), container).orElse(ContainerStatus.ABSENT);
   }
 
   Pod pod() {

@@ -2,6 +2,7 @@ package dev.keelson.agent.server;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -10,7 +11,6 @@ import dev.keelson.orchestrator.types.core.v1.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes pods as a PodList. */
 final class PodLists {
@@ -29,9 +29,7 @@ final class PodLists {
   }
 
   private static Pod running(Pod pod) {
-    var status = pod.status();
-    var names = Stream.of(status.containerStatuses(), status.initContainerStatuses(),
-            status.ephemeralContainerStatuses()).flatMap(List::stream)
+    var names = Containers.statuses(pod.status()).stream()
         .filter(each -> each.state().hasRunning()).map(ContainerStatus::name).collect(Collectors.toSet());
     var containers = new ArrayList<>(pod.spec().containers());
     containers.addAll(pod.spec().initContainers());

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +40,7 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
 
   private List<ContainerSample> containers(Pod pod) throws IOException {
     var statuses = new TreeMap<String, ContainerStatus>();
-    var status = pod.status();
-    Stream.of(status.initContainerStatuses(), status.containerStatuses(), status.ephemeralContainerStatuses())
-        .flatMap(List::stream).forEach(each -> statuses.put(id(each), each));
+    Containers.statuses(pod.status()).forEach(each -> statuses.put(id(each), each));
     var readings = new ArrayList<ContainerSample>();
     for (var entry : cgroups.containerGroups(pod).entrySet()) {
       var usage = cgroups.usage(entry.getValue());
@@ -66,13 +63,9 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
       throws IOException {
     var name = status.hasName() ? status.name() : ContainerSample.SANDBOX;
     var started = status.isPresent() ? status.state().running().startedAtText() : pod.status().startTimeText();
-    return new ContainerSample(name, id, group, status.image(), time(started), spec(pod, name),
+    var spec = Containers.find(pod.spec(), name).orElse(Container.ABSENT);
+    return new ContainerSample(name, id, group, status.image(), time(started), spec,
         usage, cgroups.transfers(group));
-  }
-
-  private static Container spec(Pod pod, String name) {
-    return Containers.all(pod.spec()).stream().filter(container -> container.name().equals(name)).findFirst()
-        .orElse(Container.ABSENT);
   }
 
   static Instant time(String text) {

@@ -9,6 +9,7 @@ import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
 import dev.keelson.orchestrator.types.core.v1.KeyToPath;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -112,7 +113,7 @@ final class Projection {
     var resource = item.resourceFieldRef();
     if (resource.isPresent()) {
       var name = resource.containerName();
-      var container = ResourceFields.container(pod, name)
+      var container = Containers.find(pod.spec(), name)
           .orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
       return ResourceFields.value(pod, container, resource, node.allocatable());
     }

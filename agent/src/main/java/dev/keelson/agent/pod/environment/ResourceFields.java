@@ -1,6 +1,5 @@
 package dev.keelson.agent.pod.environment;
 
-import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.ResourceFieldSelector;
@@ -8,7 +7,6 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
-import java.util.Optional;
 
 /** Resolves {@code resourceFieldRef}s to the container's requests and limits. */
 public final class ResourceFields {
@@ -37,10 +35,5 @@ public final class ResourceFields {
     var divisor = reference.divisor();
     var unit = divisor.amount().signum() == 0 ? BigDecimal.ONE : divisor.amount();
     return amount.amount().divide(unit, 0, RoundingMode.UP).toBigInteger().toString();
-  }
-
-  /** A container of a pod by its name, of whatever kind. */
-  public static Optional<Container> container(Pod pod, String name) {
-    return Containers.all(pod.spec()).stream().filter(each -> each.name().equals(name)).findFirst();
   }
 }

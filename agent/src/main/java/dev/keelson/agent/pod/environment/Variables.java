@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod.environment;
 
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.EnvFromSource;
 import dev.keelson.orchestrator.types.core.v1.EnvVar;
@@ -41,7 +42,7 @@ record Variables(Pod pod, Container container, Addresses addresses, ReferencedOb
     }
     if (from.hasResourceFieldRef()) {
       var reference = from.resourceFieldRef();
-      var named = ResourceFields.container(pod, reference.containerName()).orElse(container);
+      var named = Containers.find(pod.spec(), reference.containerName()).orElse(container);
       return Optional.of(ResourceFields.value(pod, named, reference, allocatable));
     }
     if (from.hasFileKeyRef()) {

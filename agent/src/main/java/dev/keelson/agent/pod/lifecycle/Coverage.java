@@ -1,11 +1,11 @@
 package dev.keelson.agent.pod.lifecycle;
 
 import dev.keelson.agent.pod.status.ResizeStatus;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Checks whether a status already contains everything that a new one says. Additional fields and conditions are
@@ -33,8 +33,7 @@ final class Coverage {
   private record Container(int restarts, boolean ready, boolean running, boolean terminated) {}
 
   private static List<Container> containers(PodStatus status) {
-    return Stream.of(status.initContainerStatuses(), status.containerStatuses(), status.ephemeralContainerStatuses())
-        .flatMap(List::stream)
+    return Containers.statuses(status).stream()
         .map(each -> new Container(each.restartCount(), each.ready(),
             each.state().hasRunning(), each.state().hasTerminated()))
         .toList();

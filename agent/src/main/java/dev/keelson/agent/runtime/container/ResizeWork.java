@@ -4,11 +4,11 @@ import dev.keelson.agent.cgroup.ContainerResources;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.metrics.PodMetrics;
-import dev.keelson.agent.pod.environment.ResourceFields;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.runtime.config.ContainerRequest;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Quantity;
@@ -72,7 +72,7 @@ public final class ResizeWork {
   }
 
   private ContainerResources resources(Pod pod, String name) {
-    return cgroups.resources(pod, ResourceFields.container(pod, name).orElseThrow(), machineMemoryBytes);
+    return cgroups.resources(pod, Containers.find(pod.spec(), name).orElseThrow(), machineMemoryBytes);
   }
 
   /** Returns the error, if any. */

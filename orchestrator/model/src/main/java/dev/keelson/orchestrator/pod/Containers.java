@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.pod;
 
 import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
 import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Iterates over the containers of a pod's spec, for reading and changing. */
+/** Iterates over the containers of a pod and their statuses, for reading and changing. */
 public final class Containers {
   private Containers() {}
 
@@ -22,6 +25,23 @@ public final class Containers {
     spec.ephemeralContainers().forEach(each -> containers.add(Container.of(each.json())));
     containers.removeIf(each -> !each.isPresent());
     return containers;
+  }
+
+  /** The init, app or ephemeral container with this name. */
+  public static Optional<Container> find(PodSpec spec, String name) {
+    return all(spec).stream().filter(each -> each.name().equals(name)).findFirst();
+  }
+
+  /** The statuses of init, app and ephemeral containers, in this order. */
+  public static List<ContainerStatus> statuses(PodStatus status) {
+    var statuses = new ArrayList<>(status.initContainerStatuses());
+    statuses.addAll(status.containerStatuses());
+    statuses.addAll(status.ephemeralContainerStatuses());
+    return statuses;
+  }
+
+  public static Optional<ContainerStatus> findStatus(PodStatus status, String name) {
+    return statuses(status).stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /** Whether an init container keeps running beside the app containers. */
