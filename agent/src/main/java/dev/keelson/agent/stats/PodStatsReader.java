@@ -6,8 +6,6 @@ import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.value.InvalidValue;
-import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -62,18 +60,10 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
   private ContainerSample container(Pod pod, String id, String group, Usage usage, ContainerStatus status)
       throws IOException {
     var name = status.hasName() ? status.name() : ContainerSample.SANDBOX;
-    var started = status.isPresent() ? status.state().running().startedAtText() : pod.status().startTimeText();
+    var started = status.isPresent() ? status.state().running().startedAt() : pod.status().startTime();
     var spec = Containers.find(pod.spec(), name).orElse(Container.ABSENT);
-    return new ContainerSample(name, id, group, status.image(), time(started), spec,
+    return new ContainerSample(name, id, group, status.image(), started.orElse(Instant.EPOCH), spec,
         usage, cgroups.transfers(group));
-  }
-
-  static Instant time(String text) {
-    try {
-      return Times.parse(text);
-    } catch (InvalidValue _) {
-      return Instant.EPOCH;
-    }
   }
 
   private List<InterfaceSample> interfaces(Pod pod) throws IOException {

@@ -73,7 +73,7 @@ final class SummaryPage {
   }
 
   private PodStats pod(PodSample pod, PodDiskUsage diskUsage) {
-    var started = PodStatsReader.time(pod.pod().status().startTimeText());
+    var started = pod.pod().status().startTime().orElse(Instant.EPOCH);
     var about = PodStats.empty();
     about.editPodRef().setName(pod.name()).setNamespace(pod.namespace()).setUid(pod.uid());
     about.setStartTime(started);
