@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -99,7 +100,7 @@ public final class HollowVolumes implements AutoCloseable {
   }
 
   private static boolean asks(PersistentVolumeClaim claim) {
-    return claim.annotation("volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
+    return claim.annotation(VolumeAnnotations.PROVISIONER).equals(PROVISIONER)
         && claim.spec().volumeName().isEmpty() && !claim.isDeleting();
   }
 
@@ -112,7 +113,7 @@ public final class HollowVolumes implements AutoCloseable {
     // Named after the claim's uid, so that retries create only one volume.
     var uid = claim.uid();
     var volume = PersistentVolume.empty();
-    volume.editMetadata().setName("pvc-" + uid).editAnnotations().put("pv.kubernetes.io/provisioned-by", PROVISIONER);
+    volume.editMetadata().setName("pvc-" + uid).editAnnotations().put(VolumeAnnotations.PROVISIONED_BY, PROVISIONER);
     var desired = claim.spec();
     var spec = volume.editSpec().setStorageClassName(kind.name())
         .setPersistentVolumeReclaimPolicy(kind.reclaimPolicy().orElse(PersistentVolumeReclaimPolicy.DELETE))
@@ -126,7 +127,7 @@ public final class HollowVolumes implements AutoCloseable {
   }
 
   private static boolean isLeft(PersistentVolume volume) {
-    return volume.annotation("pv.kubernetes.io/provisioned-by").equals(PROVISIONER)
+    return volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(PROVISIONER)
         && volume.status().phase() == PersistentVolumePhase.RELEASED
         && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE
         && !volume.isDeleting();

@@ -8,6 +8,7 @@ import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, N
     var measured = new HashMap<String, List<MeasuredVolume>>();
     for (var pod : known) {
       statistics.getOrDefault(pod.uid(), Map.of()).forEach((name, stats) -> {
-        var claim = pod.spec().volumes().find(name).filter(Claim::isClaim).map(volume -> Claim.name(pod, volume));
+        var claim = pod.spec().volumes().find(name).flatMap(volume -> VolumeClaims.nameIn(pod, volume));
         measured.computeIfAbsent(pod.uid(), _ -> new ArrayList<>()).add(new MeasuredVolume(name, claim, stats));
       });
     }

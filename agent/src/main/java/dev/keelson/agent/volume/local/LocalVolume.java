@@ -6,10 +6,10 @@ import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
-import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,12 +18,11 @@ import java.util.Optional;
 /** PersistentVolumes of the class {@code local}: each is a directory of one node. */
 final class LocalVolume {
   /** The provisioner's name, by which it recognizes its claims and volumes. */
-  static final String PROVISIONER = "local.keelson.dev";
+  static final String PROVISIONER = VolumeAnnotations.LOCAL_PROVISIONER;
 
   static final String CLASS = "local";
 
   private static final String IS_USUAL = "storageclass.kubernetes.io/is-default-class";
-  private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
   private static final String HOST_NAME = "kubernetes.io/hostname";
 
   private LocalVolume() {}
@@ -52,7 +51,7 @@ final class LocalVolume {
 
   /** Whether a claim says that it waits for a volume on this node. Its author can write these annotations too. */
   static boolean isWanted(PersistentVolumeClaim claim, String node) {
-    return claim.annotation("volume.kubernetes.io/storage-provisioner").equals(PROVISIONER)
+    return claim.annotation(VolumeAnnotations.PROVISIONER).equals(PROVISIONER)
         && VolumeClaims.selectedNode(claim).equals(node)
         && claim.spec().volumeName().isEmpty()
         && !claim.isDeleting();
@@ -94,7 +93,7 @@ final class LocalVolume {
    */
   static PersistentVolume of(PersistentVolumeClaim claim, String reclaim, String node, Path directory) {
     var volume = PersistentVolume.empty();
-    volume.editMetadata().setName(name(claim)).editAnnotations().put(PROVISIONED_BY, PROVISIONER);
+    volume.editMetadata().setName(name(claim)).editAnnotations().put(VolumeAnnotations.PROVISIONED_BY, PROVISIONER);
     var spec = volume.editSpec().setStorageClassName(VolumeClaims.storageClass(claim))
         .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
         .setAccessModes(claim.spec().accessModes());
@@ -106,19 +105,5 @@ final class LocalVolume {
     spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid());
     return volume;
-  }
-
-  /** Whether a volume of this node has been left by its claim and is to go. */
-  static boolean isLeft(PersistentVolume volume, String node) {
-    return volume.annotation(PROVISIONED_BY).equals(PROVISIONER)
-        && node(volume).equals(node)
-        && volume.status().phase() == PersistentVolumePhase.RELEASED
-        && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE;
-  }
-
-  private static String node(PersistentVolume volume) {
-    return volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().limit(1)
-        .flatMap(term -> term.matchExpressions().stream()).limit(1)
-        .flatMap(expression -> expression.values().stream()).findFirst().orElse("");
   }
 }

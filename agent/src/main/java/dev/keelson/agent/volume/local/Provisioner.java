@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
    * Deletes a volume whose claim was deleted. Its data is deleted first, because afterwards nothing would refer to it.
    */
   void delete(PersistentVolume volume) throws IOException {
-    if (LocalVolume.isLeft(volume, node)) {
+    if (PersistentVolumes.nodeToDeleteIt(volume).filter(node::equals).isPresent()) {
       var key = ObjectKey.of(volume);
       mounting.delete(directory.resolve(key.name()));
       client.deleteIfThere(PersistentVolume.TYPE, key, Deletion.usual().ifUid(volume.uid()));
