@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.types.networking.v1.IngressClass;
 import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
-import java.util.stream.Stream;
 
 /**
  * The changes that the server makes to Services, EndpointSlices, NetworkPolicies and IngressClasses.
@@ -22,8 +21,7 @@ final class NetworkStrategies {
   /** {@code deprecatedTopology} is read-only in v1. Endpoints that do not change keep what is stored. */
   static void slice(EndpointSlice slice, EndpointSlice old, Release release) {
     if (release == Release.V1_32) {
-      slice.ports().stream().filter(port -> port.protocol() == Protocol.UNSET)
-          .forEach(port -> port.setProtocol(Protocol.TCP));
+      slice.ports().forEach(port -> port.setProtocolIfUnset(Protocol.TCP));
       return;
     }
     boolean moved = !slice.endpoints().equals(old.endpoints());
@@ -46,16 +44,15 @@ final class NetworkStrategies {
 
   static void policy(NetworkPolicy policy, NetworkPolicy old, Release release) {
     if (release == Release.V1_32) {
-      Stream.concat(policy.spec().ingress().stream().flatMap(rule -> rule.ports().stream()),
-              policy.spec().egress().stream().flatMap(rule -> rule.ports().stream()))
-          .filter(port -> port.protocol() == Protocol.UNSET).forEach(port -> port.setProtocol(Protocol.TCP));
+      policy.spec().ingress().forEach(rule -> rule.ports().forEach(port -> port.setProtocolIfUnset(Protocol.TCP)));
+      policy.spec().egress().forEach(rule -> rule.ports().forEach(port -> port.setProtocolIfUnset(Protocol.TCP)));
     }
   }
 
   static void ingressClass(IngressClass ingressClass, IngressClass old, Release release) {
     var parameters = ingressClass.spec().parameters();
-    if (release == Release.V1_32 && parameters.isPresent() && parameters.scope().orElse("").isEmpty()) {
-      parameters.setScope("Cluster");
+    if (release == Release.V1_32 && parameters.isPresent()) {
+      parameters.setScopeIfUnset("Cluster");
     }
   }
 }

@@ -61,8 +61,8 @@ final class PodStrategy {
       if (pod.spec().terminationGracePeriodSeconds().orElse(0) < 0) {
         pod.editSpec().setTerminationGracePeriodSeconds(1);
       }
-    } else if (status.phase() == PodPhase.UNSET) {
-      status.setPhase(PodPhase.PENDING);
+    } else {
+      status.setPhaseIfUnset(PodPhase.PENDING);
     }
   }
 

@@ -71,9 +71,10 @@ final class ReleaseDefaults {
       // Who removes them manages the null; who creates a slice does not.
       OffDeviceFeatures.nullDevices(ResourceSlice.of(object), release);
     } else if (resource.kind().equals("DaemonSet") && exact) {
-      DaemonSet.of(object).spec().updateStrategy().rollingUpdate().toOptional().ifPresent(rolling -> rolling
-          .setMaxUnavailable(rolling.maxUnavailable().orElse(IntOrString.of(0)))
-          .setMaxSurge(rolling.maxSurge().orElse(IntOrString.of(0))));
+      DaemonSet.of(object).spec().updateStrategy().rollingUpdate().toOptional().ifPresent(rolling -> {
+        rolling.setMaxUnavailableIfUnset(IntOrString.of(0));
+        rolling.setMaxSurgeIfUnset(IntOrString.of(0));
+      });
     } else if (resource.kind().equals("CustomResourceDefinition") && exact) {
       var conversion = CustomResourceDefinition.of(object).editSpec().editConversion();
       if (!conversion.webhook().hasClientConfig() && !conversion.webhook().hasConversionReviewVersions()) {
