@@ -3,9 +3,7 @@ package dev.keelson.orchestrator.server;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.endpoint.Component;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /** The status of a component that uses leader election: healthy while its lease in kube-system is held. */
@@ -22,11 +20,7 @@ record LeaderComponent(String name, String lease, Lookup lookup, InstantSource c
   }
 
   private boolean isHeld(Lease held) {
-    try {
-      var renewed = Instant.parse(held.spec().renewTimeText());
-      return renewed.plusSeconds(held.spec().leaseDurationSeconds().orElse(0)).isAfter(clock.instant());
-    } catch (DateTimeParseException never) {
-      return false;
-    }
+    int seconds = held.spec().leaseDurationSeconds().orElse(0);
+    return held.spec().renewTime().filter(renewed -> renewed.plusSeconds(seconds).isAfter(clock.instant())).isPresent();
   }
 }

@@ -35,7 +35,7 @@ record Symptom(String reason, String message, Instant failsAt, Instant expiresAt
     return failing(reason.isEmpty() ? "Failed" : reason, message);
   }
 
-  /** Unlike the getters of views, this does not throw: one unreadable time must not fail the whole page. */
+  /** Unlike the getters of views, this reads years after 9999, which a long grace period can produce. */
   private static Instant instant(String time) {
     try {
       return Instant.parse(time);
