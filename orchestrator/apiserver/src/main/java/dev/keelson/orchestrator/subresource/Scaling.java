@@ -91,10 +91,9 @@ public final class Scaling {
    */
   public static ApiObject applied(
       ApiObject object, Scale scale, ObjLongConsumer<ObjectNode> setting) {
-    var name = object.name();
     long replicas = scale.spec().json().path(ScaleSpec.REPLICAS_FIELD).asLong();
     if (replicas < 0) {
-      throw Refusals.invalid("autoscaling", "Scale", name, List.of(FieldError.invalid(
+      throw Refusals.invalid("autoscaling", "Scale", object.name(), List.of(FieldError.invalid(
           "spec.replicas", LongNode.valueOf(replicas), "must be greater than or equal to 0")));
     }
     var scaled = object.copy();
@@ -104,9 +103,8 @@ public final class Scaling {
     if (!seen.isEmpty()) {
       metadata.setResourceVersion(seen);
     }
-    var uid = scale.uid();
-    if (!uid.isEmpty()) {
-      metadata.setUid(uid);
+    if (!scale.uid().isEmpty()) {
+      metadata.setUid(scale.uid());
     }
     return scaled;
   }

@@ -70,9 +70,7 @@ public final class AccessColumns {
   }
 
   private static String subject(Subject subject) {
-    var account = subject.kind().equals("ServiceAccount");
-    var name = subject.name();
-    return account ? subject.namespace() + "/" + name : name;
+    return subject.kind().equals("ServiceAccount") ? subject.namespace() + "/" + subject.name() : subject.name();
   }
 
   private static String requestedDuration(CertificateSigningRequest request) {

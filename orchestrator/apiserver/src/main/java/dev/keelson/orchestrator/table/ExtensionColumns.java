@@ -43,8 +43,7 @@ public final class ExtensionColumns {
     if (!reference.isPresent()) {
       return Cells.UNSET;
     }
-    var namespace = reference.namespace();
-    return (namespace.isEmpty() ? "*" : namespace) + "/" + reference.name();
+    return Cells.or(reference.namespace(), "*") + "/" + reference.name();
   }
 
   private static String service(APIService service) {
