@@ -72,11 +72,19 @@ public final class NodeRestriction implements Mutator {
     if (review.operation() != Operation.UPDATE) {
       throw review.forbidden("unexpected operation \"" + review.operation() + "\"");
     }
-    var claim = ClaimRest.of(review.object(PersistentVolumeClaim.TYPE).orElseThrow());
-    if (!claim.equals(ClaimRest.of(review.old(PersistentVolumeClaim.TYPE).orElseThrow()))) {
+    var claim = protectedParts(review.object(PersistentVolumeClaim.TYPE).orElseThrow());
+    if (!claim.equals(protectedParts(review.old(PersistentVolumeClaim.TYPE).orElseThrow()))) {
       throw review.forbidden("node \"" + node + "\" is not allowed to update fields other than status.capacity and"
           + " status.conditions");
     }
+  }
+
+  /** The parts of a claim that a node must not change. */
+  private static PersistentVolumeClaim protectedParts(PersistentVolumeClaim claim) {
+    var rest = claim.copy();
+    rest.editMetadata().removeResourceVersion().removeManagedFields();
+    rest.editStatus().removeCapacity().removeConditions().removeAllocatedResources().removeAllocatedResourceStatuses();
+    return rest;
   }
 
   private static void checkLease(Review review, String node) {
