@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
@@ -44,7 +45,7 @@ public record ParameterAccess(Lookup lookup, Permission permission) implements C
   }
 
   private void require(Review review, String field, String verb, ParamKind kind, ParamRef reference) {
-    var group = kind.isPresent() ? Parameters.group(kind) : ANY;
+    var group = kind.isPresent() ? GroupVersion.of(kind.apiVersion()).group() : ANY;
     var resource = kind.isPresent() ? lookup.plural(group, kind.kind()).orElse(ANY) : ANY;
     var namespace = lookup.isClusterScoped(group, resource) ? "" : reference.namespace();
     if (!permission.allows(review.user(), verb, group, resource, namespace, reference.name())) {

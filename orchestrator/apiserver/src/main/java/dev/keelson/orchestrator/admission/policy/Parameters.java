@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission.policy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ParamKind;
@@ -25,7 +26,7 @@ record Parameters(Lookup lookup) {
     if (!kind.isPresent() || !reference.isPresent()) {
       return new Found(List.of(Optional.empty()), Optional.empty());
     }
-    var group = group(kind);
+    var group = GroupVersion.of(kind.apiVersion()).group();
     var plural = lookup.plural(group, kind.kind());
     if (plural.isEmpty()) {
       return failed("the paramKind " + TextNode.valueOf(kind.kind())
@@ -45,11 +46,6 @@ record Parameters(Lookup lookup) {
 
   private static Found failed(String why) {
     return new Found(List.of(), Optional.of("failed to configure binding: " + why));
-  }
-
-  static String group(ParamKind kind) {
-    var version = kind.apiVersion();
-    return version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
   }
 
   private List<ObjectNode> find(String group, String plural, ParamRef reference, String namespace) {
