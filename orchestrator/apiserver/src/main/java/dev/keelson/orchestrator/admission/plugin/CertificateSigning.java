@@ -19,11 +19,12 @@ final class CertificateSigning implements Checker {
     if (!review.subject().is(CertificateSigningRequest.TYPE, "status") || review.operation() != Operation.UPDATE) {
       return;
     }
-    var before = review.old(CertificateSigningRequest.TYPE).orElseThrow().status();
+    var old = review.old(CertificateSigningRequest.TYPE).orElseThrow();
+    var before = old.status();
     var after = review.object(CertificateSigningRequest.TYPE).orElseThrow().status();
     boolean same = before.certificateText().equals(after.certificateText())
         && before.conditions().equals(after.conditions());
-    var signer = review.old(CertificateSigningRequest.TYPE).map(request -> request.spec().signerName()).orElse("");
+    var signer = old.spec().signerName();
     if (!same && !Signers.allows(permission, review.user(), "sign", signer)) {
       throw review.forbidden("user not permitted to sign requests with signerName \"" + signer + "\"");
     }
