@@ -51,8 +51,7 @@ public final class CronJobController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(CronJob.TYPE);
-    sources.on(Job.TYPE, job -> OwnerReferences.controllerName(job, CronJob.TYPE).stream()
-        .map(name -> new ObjectKey(job.namespace(), name)));
+    sources.on(Job.TYPE, job -> OwnerReferences.controllerKey(job, CronJob.TYPE).stream());
   }
 
   @Override

@@ -37,23 +37,12 @@ final class DaemonPods {
   /** Must be called for each added or changed pod, before any key is added to the queue. */
   void noted(Pod pod) {
     orphans.noted(pod);
-    owner(pod).forEach(set -> expectations.seen(set, pod));
-  }
-
-  private static Stream<ObjectKey> owner(Pod pod) {
-    return OwnerReferences.controllerName(pod, DaemonSet.TYPE).stream()
-        .map(name -> new ObjectKey(pod.namespace(), name));
+    OwnerReferences.controllerKey(pod, DaemonSet.TYPE).ifPresent(set -> expectations.seen(set, pod));
   }
 
   /** The pod's controller, or without one the sets that may adopt it. */
   Stream<ObjectKey> setsOf(Pod pod) {
-    if (OwnerReferences.controller(pod).isPresent()) {
-      return owner(pod);
-    }
-    var labels = pod.metadata().labels();
-    return sets.inNamespace(pod.namespace()).stream()
-        .filter(set -> LabelSelector.of(set.spec().selector()).matches(labels))
-        .map(ObjectKey::of);
+    return OwnerReferences.controllerOrAdopters(pod, sets, set -> LabelSelector.of(set.spec().selector()));
   }
 
   List<DaemonPod> of(DaemonSet set) {

@@ -13,8 +13,6 @@ import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
-import dev.keelson.orchestrator.types.ApiObject;
-import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -59,30 +57,16 @@ public final class DeploymentController implements Controller {
 
   private Stream<ObjectKey> ownersOf(ReplicaSet set) {
     orphans.noted(set);
-    var namespace = set.namespace();
-    if (OwnerReferences.controller(set).isEmpty()) {
-      var labels = set.metadata().labels();
-      return deployments.inNamespace(namespace).stream()
-          .filter(deployment -> selector(deployment).matches(labels))
-          .map(ObjectKey::of);
-    }
-    var owner = owner(set, Deployment.TYPE);
-    owner.forEach(key -> expectations.seen(key, set));
-    return owner.stream();
+    OwnerReferences.controllerKey(set, Deployment.TYPE).ifPresent(key -> expectations.seen(key, set));
+    return OwnerReferences.controllerOrAdopters(set, deployments, DeploymentController::selector);
   }
 
   /** The Deployments that wait for old pods to be deleted. */
   private Stream<ObjectKey> recreatedBy(Pod pod) {
-    return owner(pod, ReplicaSet.TYPE).stream()
+    return OwnerReferences.controllerKey(pod, ReplicaSet.TYPE).stream()
         .flatMap(key -> sets.get(key).stream())
-        .flatMap(set -> owner(set, Deployment.TYPE).stream())
+        .flatMap(set -> OwnerReferences.controllerKey(set, Deployment.TYPE).stream())
         .filter(key -> deployments.get(key).filter(each -> Rollout.of(each, List.of()).recreates()).isPresent());
-  }
-
-  private static List<ObjectKey> owner(ApiObject object, ObjectType<?> type) {
-    return OwnerReferences.controllerName(object, type).stream()
-        .map(name -> new ObjectKey(object.namespace(), name))
-        .toList();
   }
 
   private static LabelSelector selector(Deployment deployment) {

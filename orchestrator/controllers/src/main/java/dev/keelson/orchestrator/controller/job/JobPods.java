@@ -46,23 +46,12 @@ final class JobPods {
   /** Must be called for each added or changed pod, before any key is added to the queue. */
   void noted(Pod pod) {
     orphans.noted(pod);
-    owner(pod).forEach(job -> expectations.seen(job, pod));
-  }
-
-  private static Stream<ObjectKey> owner(Pod pod) {
-    return OwnerReferences.controllerName(pod, Job.TYPE).stream()
-        .map(name -> new ObjectKey(pod.namespace(), name));
+    OwnerReferences.controllerKey(pod, Job.TYPE).ifPresent(job -> expectations.seen(job, pod));
   }
 
   /** The pod's controller, or without one the jobs that may adopt it. */
   Stream<ObjectKey> jobsOf(Pod pod) {
-    if (OwnerReferences.controller(pod).isPresent()) {
-      return owner(pod);
-    }
-    var labels = pod.metadata().labels();
-    return jobs.inNamespace(pod.namespace()).stream()
-        .filter(job -> selector(job).matches(labels))
-        .map(ObjectKey::of);
+    return OwnerReferences.controllerOrAdopters(pod, jobs, JobPods::selector);
   }
 
   private static LabelSelector selector(Job job) {

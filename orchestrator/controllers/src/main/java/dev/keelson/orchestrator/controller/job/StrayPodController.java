@@ -58,12 +58,7 @@ public final class StrayPodController implements Controller {
       return false;
     }
     return OwnerReferences.controller(pod).isEmpty()
-        || owner(pod).map(key -> isOver(pod, jobs.get(key))).orElse(false);
-  }
-
-  private static Optional<ObjectKey> owner(Pod pod) {
-    return OwnerReferences.controllerName(pod, Job.TYPE)
-        .map(name -> new ObjectKey(pod.namespace(), name));
+        || OwnerReferences.controllerKey(pod, Job.TYPE).map(key -> isOver(pod, jobs.get(key))).orElse(false);
   }
 
   private static boolean isOver(Pod pod, Optional<Job> job) {
@@ -74,6 +69,8 @@ public final class StrayPodController implements Controller {
 
   /** The cache of jobs may be behind that of pods. */
   private boolean isReallyStray(Pod pod) {
-    return owner(pod).map(key -> isOver(pod, client.find(Job.TYPE, key))).orElse(true);
+    return OwnerReferences.controllerKey(pod, Job.TYPE)
+        .map(key -> isOver(pod, client.find(Job.TYPE, key)))
+        .orElse(true);
   }
 }

@@ -1,9 +1,14 @@
 package dev.keelson.orchestrator.controller.pods;
 
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads and writes {@code metadata.ownerReferences}, one of which is the controller. */
 public final class OwnerReferences {
@@ -30,6 +35,23 @@ public final class OwnerReferences {
     return reference.kind().equals(type.kind()) && group(reference).equals(type.group())
         ? Optional.of(reference.name())
         : Optional.empty();
+  }
+
+  /** The key of the controller, if it has this kind and group. The kind must be namespaced. */
+  public static Optional<ObjectKey> controllerKey(ApiObject object, ObjectType<?> type) {
+    return controllerName(object, type).map(name -> new ObjectKey(object.namespace(), name));
+  }
+
+  /** The owners to reconcile when a child changes: its controller, or without one all that may adopt it. */
+  public static <T extends ApiObject> Stream<ObjectKey> controllerOrAdopters(
+      ApiObject child, Lister<T> owners, Function<T, LabelSelector> selector) {
+    if (controller(child).isPresent()) {
+      return controllerKey(child, owners.type()).stream();
+    }
+    var labels = child.metadata().labels();
+    return owners.inNamespace(child.namespace()).stream()
+        .filter(owner -> selector.apply(owner).matches(labels))
+        .map(ObjectKey::of);
   }
 
   /** Empty for the core group. */

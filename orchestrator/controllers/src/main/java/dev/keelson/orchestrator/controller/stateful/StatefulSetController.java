@@ -85,15 +85,7 @@ public final class StatefulSetController implements Controller {
   }
 
   private Stream<ObjectKey> setsOf(Pod pod) {
-    var namespace = pod.namespace();
-    if (OwnerReferences.controller(pod).isPresent()) {
-      return OwnerReferences.controllerName(pod, StatefulSet.TYPE).stream()
-          .map(name -> new ObjectKey(namespace, name));
-    }
-    var labels = pod.metadata().labels();
-    return sets.inNamespace(namespace).stream()
-        .filter(set -> LabelSelector.of(set.spec().selector()).matches(labels))
-        .map(ObjectKey::of);
+    return OwnerReferences.controllerOrAdopters(pod, sets, set -> LabelSelector.of(set.spec().selector()));
   }
 
   @Override
