@@ -54,11 +54,7 @@ public final class AutoscaleController implements Controller {
       scales.forget(key);
       return Outcome.SETTLED;
     }
-    size(key, found.get());
+    new AutoscalerSync(context, scales, metrics, recommendations, key, found.get()).run();
     return Outcome.checkAgainAfter(PERIOD);
-  }
-
-  private void size(ObjectKey key, HorizontalPodAutoscaler autoscaler) {
-    new AutoscalerSync(context, scales, metrics, recommendations, key, autoscaler).run();
   }
 }

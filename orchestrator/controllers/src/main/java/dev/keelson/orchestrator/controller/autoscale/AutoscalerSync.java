@@ -201,9 +201,7 @@ final class AutoscalerSync {
   }
 
   private void write() {
-    if (!status.hasDesiredReplicas()) {
-      status.setDesiredReplicas(0);
-    }
+    status.setDesiredReplicasIfUnset(0);
     if (!autoscaler.status().sameAs(status)) {
       context.client().updateStatus(HorizontalPodAutoscaler.TYPE, autoscaler.copy().setStatus(status));
     }
