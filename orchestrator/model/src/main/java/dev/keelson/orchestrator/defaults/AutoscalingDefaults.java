@@ -31,7 +31,7 @@ public final class AutoscalingDefaults {
       cpu.editResource().setName("cpu").editTarget().setType("Utilization").setAverageUtilization(CPU_PERCENT);
       spec.setMetrics(List.of(cpu));
     }
-    if (spec.hasBehavior()) {
+    if (spec.behavior().isPresent()) { // the annotation of version 1 can hold any JSON value
       var up = spec.behavior().editScaleUp();
       up.setStabilizationWindowSecondsIfUnset(0);
       rules(up, List.of(policy("Pods", 4), policy("Percent", 100)));
