@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.cel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.cel.common.types.SimpleType;
 import dev.cel.extensions.CelExtensions;
 import dev.keelson.orchestrator.cel.cost.Meter;
@@ -56,17 +55,15 @@ public final class DeviceSelector {
   /**
    * Evaluates the selector.
    *
-   * @param device an item of a ResourceSlice's {@code spec.devices}
    * @throws BadExpression when that fails, costs too much or gives no boolean
    */
-  public boolean matches(String driver, JsonNode device, Budget budget) {
-    var fields = Device.of(device);
+  public boolean matches(String driver, Device device, Budget budget) {
     Map<String, Object> value;
     try {
       value = Map.of("driver", driver,
-          "allowMultipleAllocations", fields.allowMultipleAllocations().orElse(false),
-          "attributes", new Domains(fields.attributes(), driver, DeviceSelector::attribute),
-          "capacity", new Domains(fields.capacity(), driver, one -> Quantity.parse(one.valueText())));
+          "allowMultipleAllocations", device.allowMultipleAllocations().orElse(false),
+          "attributes", new Domains(device.attributes(), driver, DeviceSelector::attribute),
+          "capacity", new Domains(device.capacity(), driver, one -> Quantity.parse(one.valueText())));
     } catch (InvalidValue | IllegalArgumentException wrong) {
       throw new BadExpression("invalid device: " + wrong.getMessage());
     }
@@ -81,7 +78,7 @@ public final class DeviceSelector {
       return SemanticVersion.parse(attribute.version().get());
     }
     return attribute.json().valueStream().filter(JsonNode::isValueNode).findFirst()
-        .map(value -> Values.of(value, MissingNode.getInstance()))
+        .map(Values::of)
         .orElseThrow(() -> new IllegalArgumentException("unsupported attribute value"));
   }
 

@@ -19,23 +19,20 @@ import java.util.List;
 public final class Values {
   private Values() {}
 
-  /**
-   * One value with all that is in it.
-   *
-   * @param schema JSONSchemaProps; missing where nothing is known
-   */
-  public static Object of(JsonNode value, JsonNode schema) {
-    return of(value, JSONSchemaProps.of(schema));
+  /** A value that has no schema. */
+  public static Object of(JsonNode value) {
+    return of(value, JSONSchemaProps.ABSENT);
   }
 
-  private static Object of(JsonNode value, JSONSchemaProps schema) {
+  /** One value with all that is in it. */
+  public static Object of(JsonNode value, JSONSchemaProps schema) {
     return switch (value.getNodeType()) {
       case STRING -> text(value.textValue(), schema.format());
       case BOOLEAN -> value.booleanValue();
       case NUMBER -> isInteger(value, schema) ? (Object) value.longValue() : value.doubleValue();
       case ARRAY -> {
         var items = new ArrayList<Object>();
-        value.forEach(item -> items.add(of(item, schema.items())));
+        value.forEach(item -> items.add(of(item, JSONSchemaProps.of(schema.items()))));
         yield switch (schema.xKubernetesListType().orElse("")) {
           case "set" -> new Unordered(items, List.of());
           case "map" -> new Unordered(items, schema.xKubernetesListMapKeys().stream()

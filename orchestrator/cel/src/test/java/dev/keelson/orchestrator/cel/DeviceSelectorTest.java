@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.resource.v1.Device;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DeviceSelectorTest {
-  private static final JsonNode DEVICE = Yaml.node("""
+  private static final Device DEVICE = Device.of(Yaml.node("""
       name: gpu-0
       attributes:
         model: {string: large}
@@ -21,7 +21,7 @@ final class DeviceSelectorTest {
         firmware: {version: 1.10.0}
         other.example/numa: {int: 1}
       capacity: {memory: {value: 80Gi}}
-      """);
+      """));
 
   private static boolean matches(String text) {
     return new DeviceSelector(text).matches("gpu.example", DEVICE, new Budget(Budget.RULES));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +69,7 @@ final class LanguageTest {
           map: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [k], items: {properties: {k: {}}}}
         """);
     var self = Values.of(
-        Yaml.node("{set: [a, b], list: [a, b], map: [{k: 1, v: x}, {k: 2, v: y}]}"), schema);
+        Yaml.node("{set: [a, b], list: [a, b], map: [{k: 1, v: x}, {k: 2, v: y}]}"), JSONSchemaProps.of(schema));
     assertTrue(LANGUAGE.compile(expression).holds(Map.of("self", self), budget), expression);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ final class LibrariesTest {
         d: {type: array, items: {type: string, format: duration}}
       """);
   private static final Object SELF =
-      Values.of(Yaml.node("{e: '', 'n': 3, l: [x, 'y'], f: [1.5], d: [9s, 1m]}"), SCHEMA);
+      Values.of(Yaml.node("{e: '', 'n': 3, l: [x, 'y'], f: [1.5], d: [9s, 1m]}"), JSONSchemaProps.of(SCHEMA));
   private static final Language LATEST = new Language(Set.of("self"));
   private static final Language LANGUAGE = LATEST.in(Release.V1_32);
 

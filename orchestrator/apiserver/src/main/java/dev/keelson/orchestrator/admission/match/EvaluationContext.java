@@ -20,8 +20,6 @@ import java.util.Optional;
 
 /** The values of the variables in expressions about a write. */
 public final class EvaluationContext {
-  private static final JsonNode NO_SCHEMA = MissingNode.getInstance();
-
   private EvaluationContext() {}
 
   /** An expression over these variables. One that is none fails: what it protects stays protected. */
@@ -38,7 +36,7 @@ public final class EvaluationContext {
     var variables = new HashMap<String, Object>();
     variables.put("object", value(review.object()));
     variables.put("oldObject", value(review.old()));
-    variables.put("request", Values.of(request(review).json(), NO_SCHEMA));
+    variables.put("request", Values.of(request(review).json()));
     var authority = new RequestAuthority(review.user(), authorizer);
     var subject = review.subject();
     variables.put("authorizer", authority);
@@ -51,7 +49,7 @@ public final class EvaluationContext {
   }
 
   public static Object value(Optional<? extends JsonNode> object) {
-    return Values.of(object.isPresent() ? object.get() : NO_SCHEMA, NO_SCHEMA);
+    return Values.of(object.isPresent() ? object.get() : MissingNode.getInstance());
   }
 
   /** The fields of an AdmissionReview about the request, without the objects. */

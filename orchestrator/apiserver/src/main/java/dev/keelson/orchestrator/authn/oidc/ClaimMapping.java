@@ -70,7 +70,7 @@ public record ClaimMapping(Source username, Source groups, Source uid, Map<Strin
     }
   }
 
-  private static final Object NULL = Values.of(MissingNode.getInstance(), MissingNode.getInstance());
+  private static final Object NULL = Values.of(MissingNode.getInstance());
 
   /** What the flags {@code --oidc-*} can express. */
   public static ClaimMapping ofClaims(String username, String usernamePrefix, String groups, String groupsPrefix,
@@ -89,7 +89,7 @@ public record ClaimMapping(Source username, Source groups, Source uid, Map<Strin
     if (username.claim.equals("email") && json.has("email_verified") && !json.get("email_verified").booleanValue()) {
       throw new BadCredentials("email not verified");
     }
-    var claims = (Map<?, ?>) Values.of(json, MissingNode.getInstance());
+    var claims = (Map<?, ?>) Values.of(json);
     try {
       claimRules.forEach(rule -> rule.check(Map.of("claims", claims)));
       var user = map(claims);

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.authz.webhook;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.Values;
@@ -38,7 +37,7 @@ final class ReviewSpec {
 
   /** Empty fields are present, so that expressions need no {@code has()} for them. */
   static Map<String, Object> variables(Attributes request) {
-    return Map.of("request", Values.of(complete(request, "v1").json(), MissingNode.getInstance()));
+    return Map.of("request", Values.of(complete(request, "v1").json()));
   }
 
   /** Without empty fields, as kube-apiserver sends it. */

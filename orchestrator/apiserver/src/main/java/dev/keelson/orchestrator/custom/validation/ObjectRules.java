@@ -106,9 +106,9 @@ public final class ObjectRules {
         return Optional.empty();
       }
       var variables = new HashMap<String, Object>();
-      variables.put(SELF, Values.of(value, schema.json()));
+      variables.put(SELF, Values.of(value, schema));
       variables.put(OLD, free ? Optional.of(old).filter(there -> !there.isMissingNode())
-          .map(there -> Values.of(there, schema.json())) : Values.of(old, schema.json()));
+          .map(there -> Values.of(there, schema)) : Values.of(old, schema));
       return expression.holds(variables, budget) ? Optional.empty()
           : Optional.of(error(path, schema, rule, spoken(rule, variables, budget).orElseGet(() -> message(rule))));
     } catch (Budget.Spent spent) {

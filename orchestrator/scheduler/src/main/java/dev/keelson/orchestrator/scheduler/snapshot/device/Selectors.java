@@ -29,6 +29,6 @@ public final class Selectors {
       cache.pollFirstEntry();
     }
     return compiled.results().computeIfAbsent(device,
-        _ -> compiled.selector().matches(device.id().driver(), device.fields().json(), budget));
+        _ -> compiled.selector().matches(device.id().driver(), device.fields(), budget));
   }
 }
