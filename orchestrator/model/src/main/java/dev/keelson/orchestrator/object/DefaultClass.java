@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /** Finds the default class: the newest one if several are marked as default. */
 public final class DefaultClass {
-  private static final Comparator<ApiObject> NEWEST_FIRST = Comparator
+  /** The precedence among competing classes: the newest wins, and then the first by name. */
+  public static final Comparator<ApiObject> NEWEST_FIRST = Comparator
       .comparing((ApiObject each) -> each.metadata().creationTimestampText()).reversed()
       .thenComparing(ApiObject::name);
 

@@ -79,7 +79,7 @@ final class VolumeReader {
     var terms = new ArrayList<NodeTerm>();
     for (var term : allowed) {
       var requirements = term.matchLabelExpressions().stream()
-          .map(each -> new Requirement(each.key(), Operator.IN, List.copyOf(each.values())));
+          .map(each -> new Requirement(each.key(), Operator.IN, each.values()));
       terms.add(new NodeTerm(new LabelSelector(requirements.toList()), LabelSelector.EVERYTHING));
     }
     return new VolumeTopology(Optional.of(terms));

@@ -1,12 +1,11 @@
 package dev.keelson.orchestrator.scheduler.snapshot.read;
 
-import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.scheduler.snapshot.ExtendedRequests;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 
 /** Reads the requests of containers for extended resources. */
 final class ExtendedReader {
@@ -19,7 +18,7 @@ final class ExtendedReader {
     for (int position = 0; position < containers.size(); position++) {
       var container = containers.get(position);
       boolean stays = position >= initial.size() || Containers.isSidecar(container);
-      var requests = new TreeMap<>(Amounts.of(container.resources().requests()).positive().byName());
+      var requests = PodAmounts.requestsOf(container).positive().byName();
       for (var request : requests.entrySet()) {
         if (request.getKey().contains("/")) {
           items.add(new ExtendedRequests.Item(
