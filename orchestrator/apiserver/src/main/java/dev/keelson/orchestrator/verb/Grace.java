@@ -13,6 +13,9 @@ import java.util.Optional;
 final class Grace {
   private static final long DEFAULT_SECONDS = 30;
 
+  /** Go's longest duration, 292 years. Without a limit, the deletion time could pass the last year of RFC 3339. */
+  private static final long SECONDS_MAX = Long.MAX_VALUE / 1_000_000_000;
+
   private Grace() {}
 
   static long seconds(Resource resource, JsonNode old, Optional<Long> asked) {
@@ -28,7 +31,7 @@ final class Grace {
   }
 
   private static long sensible(long seconds) {
-    return seconds < 0 ? 1 : seconds;
+    return seconds < 0 ? 1 : Math.min(seconds, SECONDS_MAX);
   }
 
   /** A second deletion may only make the time shorter, and only if it says how short. */

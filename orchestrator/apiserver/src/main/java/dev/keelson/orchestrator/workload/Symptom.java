@@ -35,7 +35,7 @@ record Symptom(String reason, String message, Instant failsAt, Instant expiresAt
     return failing(reason.isEmpty() ? "Failed" : reason, message);
   }
 
-  /** Unlike the getters of views, this reads years after 9999, which a long grace period can produce. */
+  /** Unlike the getters of views, this reads years after 9999, which 0.1.0 wrote for a long grace period. */
   private static Instant instant(String time) {
     try {
       return Instant.parse(time);

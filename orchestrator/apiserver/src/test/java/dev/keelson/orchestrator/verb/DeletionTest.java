@@ -71,6 +71,15 @@ final class DeletionTest {
     assertTrue(bench.delete(write(pods, "p", ""), "{'gracePeriodSeconds':0}").gone());
   }
 
+  @Test
+  void a_grace_period_of_millennia_ends_at_a_time_that_clients_can_read() {
+    bench.create(pods, "{'metadata':{'name':'p'},'spec':{'nodeName':'n'}}");
+    var first = bench.delete(write(pods, "p", ""), "{'gracePeriodSeconds':999999999999}");
+    assertEquals("2319-03-03T11:47:16Z", Metadata.text(first.object(), "deletionTimestamp"));
+    var shorter = bench.delete(write(pods, "p", ""), "{'gracePeriodSeconds':5}");
+    assertEquals("2026-11-21T12:00:05Z", Metadata.text(shorter.object(), "deletionTimestamp"));
+  }
+
   /** As when the garbage collector comes to a pod that somebody has given more time. */
   @Test
   void a_second_deletion_that_names_no_time_leaves_the_first_one_its_own() {
