@@ -101,7 +101,7 @@ public final class Update {
       }
       return Optional.empty();
     }
-    if (!Unchanged.is(object, old)) {
+    if (!Unchanged.is(write.resource().shape(), object, old)) {
       return store(write, objects, object, old);
     }
     return isCurrent(write, objects, old) ? Optional.of(renewed(write, objects, old, old)) : Optional.empty();
@@ -153,7 +153,8 @@ public final class Update {
   /** @return empty when another write came first */
   private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var object = prepare(write, change, old);
-    return Unchanged.is(object, old) ? Optional.of(old) : store(write, objects, object, old);
+    return Unchanged.is(write.resource().shape(), object, old) ? Optional.of(old)
+        : store(write, objects, object, old);
   }
 
   private Optional<ObjectNode> store(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
@@ -172,7 +173,7 @@ public final class Update {
   private Optional<ObjectNode> replace(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     var claim = claims.update(write.resource(), object, old, false);
     // Allocation fills in what the client has omitted of a Service.
-    var stored = reserves(write) && Unchanged.is(object, old) ? Optional.of(old)
+    var stored = reserves(write) && Unchanged.is(write.resource().shape(), object, old) ? Optional.of(old)
         : objects.replace(object, old, write.author());
     if (stored.isPresent()) {
       claim.keep();
