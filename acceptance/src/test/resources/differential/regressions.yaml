@@ -40,3 +40,9 @@
   PersistentVolumeClaim: [2]
 "657238883":
   Service: [3]
+"194047419":
+  PersistentVolumeClaim: [2]
+"23123850":
+  Role: [0]
+"977473478":
+  Service: [2]

@@ -33,7 +33,7 @@ final class CustomEpisodes {
   static List<Episode> generate(int number, long seed) {
     var generator = new CustomEpisodes(number, seed);
     var subject = new Subject(generator.kind, Json.object().set("definition", generator.definition()));
-    return IntStream.range(0, EPISODES).mapToObj(episode -> generator.episode(subject, episode)).toList();
+    return IntStream.range(0, EPISODES).mapToObj(episode -> generator.episode(subject, episode, seed)).toList();
   }
 
   private JsonNode definition() {
@@ -49,7 +49,7 @@ final class CustomEpisodes {
     return definition;
   }
 
-  private Episode episode(Subject subject, int number) {
+  private Episode episode(Subject subject, int number, long seed) {
     var name = "e" + number;
     var collection = "/apis/" + group + "/v1/namespaces/" + subject.namespace() + "/samples";
     var path = collection + "/" + name;
@@ -71,7 +71,7 @@ final class CustomEpisodes {
       }
       requests.add(write(ofStatus ? path + "/status" : path, valid, object));
     }
-    return new Episode(kind + "/" + number, subject, path, requests);
+    return new Episode(kind + "/" + number, seed, subject, path, requests);
   }
 
   private ObjectNode object(String name, boolean ofStatus, int oddPercent) {

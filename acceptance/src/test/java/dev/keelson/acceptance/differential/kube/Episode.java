@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
  * @param id such as {@code Pod/17}
  * @param path of the object
  */
-record Episode(String id, Subject subject, String path, List<Request> requests) {
+record Episode(String id, long seed, Subject subject, String path, List<Request> requests) {
   Episode first(int count) {
-    return new Episode(id, subject, path, requests.subList(0, count));
+    return new Episode(id, seed, subject, path, requests.subList(0, count));
   }
 
   /** Identifies the requests, so that answers to other requests are never taken for theirs. */

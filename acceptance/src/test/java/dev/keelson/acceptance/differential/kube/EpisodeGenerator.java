@@ -42,7 +42,7 @@ final class EpisodeGenerator {
       return ofMetadata(subject);
     }
     var generator = new EpisodeGenerator(subject, number, seed);
-    return new Episode(subject.id() + "/" + number, subject, generator.path, generator.requests());
+    return new Episode(subject.id() + "/" + number, seed, subject, generator.path, generator.requests());
   }
 
   /** Kinds and their statuses differ in the metadata that they check and keep, which random changes rarely show. */
@@ -55,7 +55,7 @@ final class EpisodeGenerator {
       Json.yaml("metadata.yaml").forEach(patch -> requests.add(new Request(
           "PATCH", target, "fieldManager=second" + Request.DRY_RUN, Request.MERGE_PATCH, patch, patch.toString())));
     }
-    return new Episode(subject.id() + "/" + OF_METADATA, subject, path, requests);
+    return new Episode(subject.id() + "/" + OF_METADATA, 0, subject, path, requests);
   }
 
   private ObjectNode named(ObjectNode header, JsonNode object) {

@@ -16,6 +16,7 @@ import java.util.zip.GZIPOutputStream;
 /** The real server's answers for the episodes of one kind: a compressed file with a line of JSON for each episode. */
 final class Recording {
   private final Path file;
+  /** By id and digest, because episodes of different seeds have the same id. */
   private final Map<String, Line> lines = new LinkedHashMap<>();
 
   record Line(String episode, String digest, List<Answer> answers) {}
@@ -25,24 +26,24 @@ final class Recording {
     if (Files.exists(file)) {
       try (var in = new GZIPInputStream(Files.newInputStream(file))) {
         Json.MAPPER.readerFor(Line.class).<Line>readValues(in)
-            .forEachRemaining(line -> lines.put(line.episode(), line));
+            .forEachRemaining(line -> lines.put(line.episode() + line.digest(), line));
       }
     }
   }
 
   /** The numbers of the recorded episodes. */
   List<Integer> numbers() {
-    return lines.keySet().stream().map(id -> Integer.valueOf(id.substring(id.indexOf('/') + 1))).toList();
+    return lines.values().stream().map(Line::episode).distinct()
+        .map(id -> Integer.valueOf(id.substring(id.indexOf('/') + 1))).toList();
   }
 
   /** Empty if the episode is not recorded, or had other requests then. */
   Optional<List<Answer>> answers(Episode episode) {
-    return Optional.ofNullable(lines.get(episode.id())).filter(line -> line.digest().equals(episode.digest()))
-        .map(Line::answers);
+    return Optional.ofNullable(lines.get(episode.id() + episode.digest())).map(Line::answers);
   }
 
   void put(Episode episode, List<Answer> answers) {
-    lines.put(episode.id(), new Line(episode.id(), episode.digest(), answers));
+    lines.put(episode.id() + episode.digest(), new Line(episode.id(), episode.digest(), answers));
   }
 
   void clear() {

@@ -19,8 +19,9 @@ final class Regressions {
             episodes.add(episode(subjects, kind.getKey(), number.asInt(), Long.parseLong(seed.getKey()))));
       }
     }
-    assertEquals(episodes.size(), episodes.stream().map(Episode::id).distinct().count(),
-        "regressions.yaml may list each kind and number for only one seed");
+    var lasting = episodes.stream().map(Episode::id).filter(id -> id.matches("(Namespace/|Custom).*")).toList();
+    assertEquals(lasting.stream().distinct().toList(), lasting,
+        "namespaces and CRDs outlast their episodes, so regressions.yaml may list each number for only one seed");
     return episodes;
   }
 

@@ -81,7 +81,8 @@ final class Report {
   private void note(Episode episode, int step, Pair pair) {
     var request = episode.requests().get(step);
     differingByKind.merge(episode.subject().id(), 1, Integer::sum);
-    var head = "%s #%d %s%s %s%s: %d, Keelson %d\n%s\n".formatted(episode.id(), step, request.method(),
+    var head = "%s #%d (seed %d) %s%s %s%s: %d, Keelson %d\n%s\n".formatted(
+        episode.id(), step, episode.seed(), request.method(),
         request.path().startsWith(episode.path()) ? request.path().substring(episode.path().length()) : "",
         request.contentType().replaceAll("application/|[-+].*", ""), request.isDryRun() ? " dry run" : "",
         pair.real().code(), pair.ours().code(), request.summary());
