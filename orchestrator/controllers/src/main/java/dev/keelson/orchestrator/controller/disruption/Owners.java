@@ -55,12 +55,17 @@ final class Owners {
           var why = "found no controllers for pod \"" + pod.name() + "\"";
           return new Sum(0, hasUnmanaged, Optional.of(why));
         }
-        // All these kinds have the number in the same field as a ReplicaSet.
-        wantedByUid.put(owner.get().uid(), ReplicaSet.of(owner.get().json()).spec().replicas().orElse(1));
+        wantedByUid.put(owner.get().uid(), replicas(owner.get()));
       }
     }
     int wanted = wantedByUid.values().stream().mapToInt(Integer::intValue).sum();
     return new Sum(wanted, hasUnmanaged, Optional.empty());
+  }
+
+  /** A Scale omits 0. The watched kinds have the same field and default as a ReplicaSet. */
+  private static int replicas(ApiObject owner) {
+    return owner instanceof Scale scale ? scale.spec().replicas()
+        : ReplicaSet.of(owner.json()).spec().replicas().orElse(1);
   }
 
   /** The scale of an owner of another kind. It is read each time, because these kinds are not watched. */

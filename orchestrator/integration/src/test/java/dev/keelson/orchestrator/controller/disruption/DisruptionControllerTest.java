@@ -103,17 +103,17 @@ final class DisruptionControllerTest {
 
   @Test
   void any_owner_with_a_scale_counts() throws InterruptedException {
-    var things = TestKinds.define(client, "Thing", "v1");
-    var thing = client.create(things, "default", Yaml.object("{metadata: {name: t}, spec: {replicas: 5}}"));
-    client.create(ResourceTypes.PODS, "default", Yaml.object("""
-        metadata:
-          name: foreign
-          labels: {app: web}
-          ownerReferences: [{apiVersion: example.com/v1, kind: Thing, name: t, uid: %s, controller: true}]
-        spec: {containers: [{name: c, image: a}]}
-        """.formatted(Metadata.uid(thing))));
+    createPodOfThing(5);
     budget("maxUnavailable: 1");
     changes.await("those of both owners", () -> count("expectedPods") == 8);
+  }
+
+  @Test
+  void an_owner_that_is_scaled_to_zero_expects_no_pods() throws InterruptedException {
+    createPodOfThing(0);
+    budget("maxUnavailable: 1");
+    changes.await("all healthy", () -> count("currentHealthy") == 4);
+    assertEquals(3, count("expectedPods"));
   }
 
   @Test
@@ -129,6 +129,19 @@ final class DisruptionControllerTest {
     changes.await("a failure", () -> condition("reason").equals("SyncFailed"));
     assertEquals("found no controllers for pod \"foreign\"", condition("message"));
     assertEquals(0, allowed());
+  }
+
+  private void createPodOfThing(int replicas) {
+    var things = TestKinds.define(client, "Thing", "v1");
+    var thing = client.create(things, "default",
+        Yaml.object("{metadata: {name: t}, spec: {replicas: %d}}".formatted(replicas)));
+    client.create(ResourceTypes.PODS, "default", Yaml.object("""
+        metadata:
+          name: foreign
+          labels: {app: web}
+          ownerReferences: [{apiVersion: example.com/v1, kind: Thing, name: t, uid: %s, controller: true}]
+        spec: {containers: [{name: c, image: a}]}
+        """.formatted(Metadata.uid(thing))));
   }
 
   private void budget(String spec) {
