@@ -1,15 +1,15 @@
 package dev.keelson.orchestrator.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.types.core.v1.VolumeProjection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** The kinds of objects that a pod's spec can refer to. */
+/** The objects that a pod's spec refers to. */
 public final class PodReferences {
-  private static final List<String> SECRET_FIELDS = List.of("secretKeyRef", "secretRef", "secretName", "secret");
-  private static final List<String> CONFIG_FIELDS = List.of("configMapKeyRef", "configMapRef", "configMap");
-
   private PodReferences() {}
 
   /** The first kind that it refers to, named as in kube-apiserver's NodeRestriction. */
@@ -17,18 +17,17 @@ public final class PodReferences {
     if (!spec.serviceAccountName().isEmpty()) {
       return Optional.of("a service account");
     }
-    var places = List.of(spec.volumes().json(), spec.containers().json(), spec.initContainers().json(),
-        spec.ephemeralContainers().json());
-    if (!spec.imagePullSecrets().isEmpty() || names(places, SECRET_FIELDS)) {
+    if (!secrets(spec).isEmpty()) {
       return Optional.of("secrets");
     }
-    if (names(places, CONFIG_FIELDS)) {
+    if (!configMaps(spec).isEmpty()) {
       return Optional.of("configmaps");
     }
-    if (names(places, List.of("clusterTrustBundle"))) {
+    if (spec.volumes().stream().flatMap(volume -> volume.projected().sources().stream())
+        .anyMatch(VolumeProjection::hasClusterTrustBundle)) {
       return Optional.of("clustertrustbundles");
     }
-    if (names(places, List.of("persistentVolumeClaim"))) {
+    if (spec.volumes().stream().anyMatch(Volume::hasPersistentVolumeClaim)) {
       return Optional.of("persistentvolumeclaims");
     }
     return spec.resourceClaims().isEmpty() ? Optional.empty() : Optional.of("resourceclaims");
@@ -50,8 +49,38 @@ public final class PodReferences {
     return Optional.empty();
   }
 
-  /** A field of such a name is nowhere in a volume or container for another purpose. */
-  private static boolean names(List<JsonNode> places, List<String> fields) {
-    return places.stream().anyMatch(place -> fields.stream().anyMatch(field -> place.findValue(field) != null));
+  /** The names of the Secrets for images, environment variables and volumes. */
+  public static Set<String> secrets(PodSpec spec) {
+    var names = new HashSet<String>();
+    spec.imagePullSecrets().forEach(secret -> names.add(secret.name()));
+    for (var container : Containers.all(spec)) {
+      container.envFrom().forEach(source -> names.add(source.secretRef().name()));
+      container.env().forEach(variable -> names.add(variable.valueFrom().secretKeyRef().name()));
+    }
+    for (var volume : spec.volumes()) {
+      names.add(volume.secret().secretName());
+      names.add(volume.azureFile().secretName());
+      volume.projected().sources().forEach(source -> names.add(source.secret().name()));
+      List.of(volume.csi().nodePublishSecretRef(), volume.cephfs().secretRef(), volume.cinder().secretRef(),
+          volume.flexVolume().secretRef(), volume.iscsi().secretRef(), volume.rbd().secretRef(),
+          volume.scaleIO().secretRef(), volume.storageos().secretRef()).forEach(secret -> names.add(secret.name()));
+    }
+    names.remove("");
+    return names;
+  }
+
+  /** The names of the ConfigMaps for environment variables and volumes. */
+  public static Set<String> configMaps(PodSpec spec) {
+    var names = new HashSet<String>();
+    for (var container : Containers.all(spec)) {
+      container.envFrom().forEach(source -> names.add(source.configMapRef().name()));
+      container.env().forEach(variable -> names.add(variable.valueFrom().configMapKeyRef().name()));
+    }
+    for (var volume : spec.volumes()) {
+      names.add(volume.configMap().name());
+      volume.projected().sources().forEach(source -> names.add(source.configMap().name()));
+    }
+    names.remove("");
+    return names;
   }
 }

@@ -37,7 +37,7 @@ public final class NodeIndex {
   public void putPod(Pod pod) {
     var node = pod.spec().nodeName();
     boolean idle = PodPhases.isEnded(pod) || pod.metadata().annotations().containsKey(MIRROR);
-    replacePod(key(pod), node.isEmpty() ? null : new PodUses(node, idle ? Set.of() : PodReferences.of(pod)));
+    replacePod(key(pod), node.isEmpty() ? null : new PodUses(node, idle ? Set.of() : PodDependencies.of(pod)));
   }
 
   public void removePod(Pod pod) {

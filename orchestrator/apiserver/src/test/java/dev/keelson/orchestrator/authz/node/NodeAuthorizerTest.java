@@ -122,6 +122,21 @@ class NodeAuthorizerTest {
     assertEquals(Decision.noOpinion(reason), authorizer.decide(attributes(NORTH, wanted)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"secretName, get secrets", "claimName, get persistentvolumeclaims",
+      "serviceAccountName, create serviceaccounts/token", "resourceClaimName, get resourceclaims.resource.k8s.io"})
+  void a_key_of_a_map_is_no_reference(String key, String access) {
+    index.putPod(Pod.of(yaml("""
+        metadata: {namespace: shop, name: q}
+        spec:
+          nodeName: north
+          nodeSelector: {%1$s: other}
+          volumes: [{name: a, csi: {volumeAttributes: {%1$s: other}}}]
+        """.formatted(key))));
+    assertTrue(may("get pods shop/q"));
+    assertFalse(may(access + " shop/other"));
+  }
+
   @Test
   void a_node_lists_the_pods_that_run_on_it() {
     var all = attributes(NORTH, "list pods /");
