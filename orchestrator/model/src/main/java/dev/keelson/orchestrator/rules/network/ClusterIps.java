@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Validates the cluster IPs and IP families of a Service. */
 final class ClusterIps {
@@ -41,7 +42,7 @@ final class ClusterIps {
     var list = addresses.blank() && !first.blank() ? List.of(first) : addresses.items();
     for (int i = 0; i < list.size(); i++) {
       var address = list.get(i);
-      if (wasHeadless && i > 0 && address.is("None") && list.getFirst().is("None")) {
+      if (wasHeadless && i > 0 && address.is("None")) {
         continue; // refused as a whole; Kubernetes does not check the syntax of a value that the old Service has
       }
       if (!address.is("None") || (i > 0 && spec.exact())) {
@@ -50,7 +51,8 @@ final class ClusterIps {
         (spec.exact() ? addresses : address).invalid("'None' must be the first and only value");
       }
     }
-    if (!spec.exact() || list.stream().allMatch(address -> IpSyntax.parse(address.text()).isPresent())) {
+    if (!spec.exact() || IntStream.range(0, list.size()).allMatch(i ->
+        IpSyntax.parse(list.get(i).text()).isPresent() || (wasHeadless && i > 0 && list.get(i).is("None")))) {
       family(addresses, families);
     }
     if (addresses.size() > 2) {
@@ -59,8 +61,8 @@ final class ClusterIps {
   }
 
   private static void family(ListField<FieldValue> addresses, FieldValue families) {
-    if (addresses.exact() && addresses.size() > 1
-        && addresses.stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1) {
+    if (addresses.exact() && addresses.size() > 1 && (addresses.stream().anyMatch(address -> address.is("None"))
+        || addresses.stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1)) {
       addresses.invalid("may specify no more than one IP for each IP family");
     }
     for (var i = 0; i < Math.min(addresses.size(), families.size()); i++) {
