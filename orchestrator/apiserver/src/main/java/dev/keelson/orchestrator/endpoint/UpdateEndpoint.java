@@ -38,7 +38,7 @@ final class UpdateEndpoint implements Endpoint {
     Writer.checkPlace(call, served, object);
     var stored = served.toDecided(object);
     kinds.defaults(served.decided(), stored);
-    var desired = new Desired(stored, false);
+    var desired = new Desired(stored, false, false, () -> bodies.undecoded(call, BodyReader.target(resource)));
     var upsert = resource.has(Trait.UPSERT) ? creationRight.of(call) : Upsert.NEVER;
     var outcome = update.update(Writer.write(call, served, options), served.objects(), _ -> desired, upsert);
     presenter.one(call, served, outcome.created() ? 201 : 200, outcome.object());

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
+import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.release.Release;
@@ -12,6 +13,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.value.Trees;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,7 +201,7 @@ public final class Update {
     }
     restrictAndAccount(write, desired, object, old);
     var review = write.review(Operation.UPDATE, Optional.of(object), Optional.of(old));
-    admission.mutate(review);
+    var emptyField = mutate(review, exact ? EmptyFields.find(resource, desired, old) : Optional.empty());
     Split.restoreOtherParts(resource, subresource, object, old);
     if (!subresource.isEmpty()) {
       kinds.prepareSubresource(resource, subresource, object, old, creation::now);
@@ -214,7 +216,8 @@ public final class Update {
     var immutable = exact ? UpdateChecks.exposeSystemFields(write, desired.object(), object, old)
         : List.<FieldError>of();
     var validating = kinds.validating(write.subject().requested(), resource);
-    var errors = kinds.checkUpdate(validating, subresource, object, old);
+    var checked = emptyField.map(pointer -> EmptyFields.exposed(object, pointer)).orElse(object);
+    var errors = kinds.checkUpdate(validating, subresource, checked, old);
     var warnings = errors.isEmpty() ? warnings(write, object, old) : List.<String>of();
     if (subresource.isEmpty() && (!errors.isEmpty() || !warnings.isEmpty() || write.dryRun())) {
       claims.preview(resource, object, Optional.of(old), write.dryRun())
@@ -226,6 +229,14 @@ public final class Update {
     warnings.forEach(write.warnings());
     admission.check(review);
     return object;
+  }
+
+  /** Returns the empty field unless admission has patched the object: Kubernetes then encodes it, which drops it. */
+  private Optional<String> mutate(Review review, Optional<String> emptyField) {
+    var object = review.object().orElseThrow();
+    var before = emptyField.isPresent() ? object.deepCopy() : object;
+    admission.mutate(review);
+    return emptyField.filter(_ -> Trees.same(before, object));
   }
 
   private List<String> warnings(Write write, ObjectNode object, ObjectNode old) {

@@ -96,7 +96,7 @@ public final class Applies {
       old.ifPresent(there -> Writer.checkUid(call, served, desired, there));
       var stored = served.toDecided(codec.decode(object, target).object());
       kinds.defaultsOfApplied(served.decided(), stored);
-      return new Desired(stored, true, true);
+      return new Desired(stored, true, true, () -> object);
     };
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.endpoint.write;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.codec.Target;
@@ -14,6 +15,9 @@ public interface BodyReader {
    * @throws dev.keelson.orchestrator.status.Refusal 400 or 415, in Kubernetes' words
    */
   ObjectNode read(ApiCall call, Target target, FieldValidation validation);
+
+  /** Parses a body that {@link #read} has accepted, without its schema. Returns a missing node for protobuf. */
+  JsonNode undecoded(ApiCall call, Target target);
 
   static Target target(Resource resource) {
     return new Target(resource.version().toString(), resource.kind(), resource.shape());

@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.endpoint.write;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.Target;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.List;
@@ -26,6 +29,16 @@ public final class CodecBodies implements BodyReader {
             target.kind(), target.apiVersion().replaceFirst(".*/", ""), target.kind(), text)));
     AuditContext.current().requestObject(decoded.object());
     return decoded.object();
+  }
+
+  @Override
+  public JsonNode undecoded(ApiCall call, Target target) {
+    var format = format(call, target);
+    try {
+      return format == Format.PROTOBUF ? MissingNode.getInstance() : Codec.parse(call.http().body(), format).root();
+    } catch (Refusal _) { // of a value in an unknown field, which decoding skips
+      return MissingNode.getInstance();
+    }
   }
 
   /** A missing Content-Type means JSON. Custom resources have no protobuf. */

@@ -43,8 +43,9 @@ public final class Patches {
     boolean statusAlone = document.problems().isEmpty() && isOfStatusAlone(type, call, served, document.root());
     return old -> {
       var quick = statusAlone ? status(type, served, document.root(), old.orElseThrow()) : Optional.<ObjectNode>empty();
+      var patched = quick.orElseGet(() ->
+          type.apply(served.fromStored(old.orElseThrow()), document.root(), served.resource().shape()));
       var object = quick.orElseGet(() -> {
-        var patched = type.apply(served.fromStored(old.orElseThrow()), document.root(), served.resource().shape());
         var decoded = decoded(codec, patched, BodyReader.target(served.resource()));
         var repeated = document.problems().stream().map(text -> type == PatchType.JSON ? "json patch " + text : text);
         var problems = Stream.concat(repeated, decoded.problems().stream()).toList();
@@ -54,7 +55,7 @@ public final class Patches {
       });
       Writer.checkPlace(call, served, object);
       Writer.checkUid(call, served, object, old.orElseThrow());
-      return desired(served, object);
+      return desired(served, object, patched);
     };
   }
 
@@ -104,9 +105,9 @@ public final class Patches {
     }
   }
 
-  private Desired desired(Served served, ObjectNode object) {
+  private Desired desired(Served served, ObjectNode object, ObjectNode undecoded) {
     var stored = served.toDecided(object);
     kinds.defaults(served.decided(), stored);
-    return new Desired(stored, false, true);
+    return new Desired(stored, false, true, () -> undecoded);
   }
 }

@@ -24,6 +24,11 @@ public final class Values {
     }
   }
 
+  /** Whether an optional map has appeared, even an empty one. Few rules count that as a change. */
+  public static boolean added(FieldValue map, FieldValue old) {
+    return map.exact() && map.node().isObject() && !old.present();
+  }
+
   /** Compares each field with that of the old struct. */
   public static void unchangedFields(FieldValue old, FieldValue... fields) {
     for (var field : fields) {

@@ -124,7 +124,8 @@ final class Maps {
       immutable.forbidden(FROZEN);
     }
     for (var field : fields) {
-      if (!field.sameAs(field.in(old)) || !field.keys().equals(field.in(old).keys())) {
+      var before = field.in(old);
+      if (!field.sameAs(before) || !field.keys().equals(before.keys()) || Values.added(field, before)) {
         field.forbidden(FROZEN);
       }
     }
