@@ -25,6 +25,35 @@ final class ImmutableFieldsTest {
     assertEquals(same, spec(right).sameAs(spec(left)));
   }
 
+  /** A dash stands for an absent annotation or field. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      a | - | a | - | ''
+      a | - | a | a | ''
+      a | - | - | a | ''
+      - | - | - | a | ''
+      a | - | b | - | metadata.annotations.volume.beta.kubernetes.io/storage-class
+      a | - | b | a | metadata.annotations.volume.beta.kubernetes.io/storage-class
+      a | - | - | - | metadata.annotations.volume.beta.kubernetes.io/storage-class
+      - | - | a | - | metadata.annotations.volume.beta.kubernetes.io/storage-class
+      a | a | - | a | metadata.annotations.volume.beta.kubernetes.io/storage-class
+      a | - | a | b | spec
+      """)
+  void the_class_annotation_of_a_claim_can_only_move_to_the_spec(
+      String oldAnnotation, String oldName, String annotation, String name, String field) {
+    var errors = RuleErrors.namespaced("", "PersistentVolumeClaim")
+        .updated(claim(oldAnnotation, oldName), claim(annotation, name));
+    assertEquals(field, errors.replaceFirst("(?s):.*", ""), errors);
+  }
+
+  private static String claim(String annotation, String name) {
+    return """
+        metadata: {annotations: {%s}}
+        spec: {%s resources: {requests: {storage: 1Gi}}, accessModes: [ReadWriteOnce]}
+        """.formatted(annotation.equals("-") ? "" : "volume.beta.kubernetes.io/storage-class: " + annotation,
+            name.equals("-") ? "" : "storageClassName: " + name + ",");
+  }
+
   private static FieldValue spec(String yaml) {
     return FieldValue.of(Yaml.object("{apiVersion: v1, kind: Pod, spec: " + yaml + "}"), new ArrayList<>()).at("spec");
   }

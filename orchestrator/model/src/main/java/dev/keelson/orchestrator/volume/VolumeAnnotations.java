@@ -41,7 +41,8 @@ public final class VolumeAnnotations {
   /** The name of the provisioner that the agents of nodes run. */
   public static final String LOCAL_PROVISIONER = "local.keelson.dev";
 
-  static final String OLD_CLASS = "volume.beta.kubernetes.io/storage-class";
+  /** On a claim or volume: the deprecated form of spec.storageClassName, which it overrides. */
+  public static final String OLD_CLASS = "volume.beta.kubernetes.io/storage-class";
 
   private VolumeAnnotations() {}
 

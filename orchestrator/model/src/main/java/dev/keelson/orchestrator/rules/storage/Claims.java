@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeClaimField;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimSpec;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,14 +25,16 @@ final class Claims {
     var before = old.spec();
     VolumeClaims.spec(spec, spec.exact()
         && !before.dataSource().apiGroup().present() && !before.dataSourceRef().apiGroup().present());
+    annotationChanged(claim, old);
     if (!spec.view().isPresent() || !before.view().isPresent()) {
       return;
     }
     var left = spec.view().copy();
     var right = before.view().copy();
     // The controller binds the claim, and gives a class to one that was made before there was a default.
-    Stream.of(before.volumeName(), before.storageClassName())
-        .filter(field -> spec.exact() ? !field.present() : field.blank())
+    var settable = contradictsAnnotation(claim, old) ? Stream.of(before.volumeName())
+        : Stream.of(before.volumeName(), before.storageClassName());
+    settable.filter(field -> spec.exact() ? !field.present() : field.blank())
         .forEach(field -> List.of(left, right).forEach(copy -> copy.tree().remove(field.fieldName())));
     if (old.status().phase().is("Bound")) {
       if (spec.resources().requests().present()) { // removing all requests is no resize
@@ -50,6 +53,26 @@ final class Claims {
     }
     Values.unchanged(spec.volumeMode().shownAs(claim.misspelled("volumeMode")), before.volumeMode());
     VolumeAttributes.ofChangedClaim(claim, old);
+  }
+
+  /** The annotation may be removed only by the update that moves its value to the spec. */
+  private static void annotationChanged(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+    var annotation = classAnnotation(claim);
+    var stored = classAnnotation(old).text();
+    boolean moved = !annotation.present() && !old.spec().storageClassName().present()
+        && claim.spec().storageClassName().is(stored);
+    if (claim.exact() && !moved && !annotation.is(stored)) {
+      annotation.invalid(Values.IMMUTABLE);
+    }
+  }
+
+  private static boolean contradictsAnnotation(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+    var stored = classAnnotation(old);
+    return claim.exact() && stored.present() && !claim.spec().storageClassName().is(stored.text());
+  }
+
+  private static FieldValue classAnnotation(PersistentVolumeClaimField claim) {
+    return claim.metadata().annotations().dottedKey(VolumeAnnotations.OLD_CLASS);
   }
 
   /** A failed expansion may be retried with a smaller size. */
