@@ -46,6 +46,20 @@ final class ImmutableFieldsTest {
     assertEquals(field, errors.replaceFirst("(?s):.*", ""), errors);
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      kubernetes.io/config.mirror | []: Forbidden: static pods do not support ephemeral containers
+      example.com/other           | ''
+      """)
+  void a_mirror_pod_takes_no_ephemeral_containers(String annotation, String errors) {
+    var writes = PodWrites.in(34);
+    var old = writes.pod("nodeName: node");
+    var pod = writes.pod("nodeName: node, ephemeralContainers: [{name: debug, image: i}]");
+    old.withObject("/metadata/annotations").put(annotation, "a");
+    pod.withObject("/metadata/annotations").put(annotation, "a");
+    assertEquals(errors, writes.write("ephemeralcontainers", pod, old));
+  }
+
   private static String claim(String annotation, String name) {
     return """
         metadata: {annotations: {%s}}

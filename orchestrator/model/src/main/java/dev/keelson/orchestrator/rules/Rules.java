@@ -101,7 +101,10 @@ public final class Rules {
 
   /** Of a pod to which containers are added through its subresource. */
   public List<FieldError> ephemeralContainers(ObjectNode pod, ObjectNode old) {
-    return changed(PodField::of, pod, old, PodChanges::ephemeralChanged);
+    // Not ratcheted: a mirror pod has the same error when nothing changes.
+    var errors = new ArrayList<FieldError>();
+    PodChanges.ephemeralPossible(PodField.of(value(old, errors)));
+    return errors.isEmpty() ? changed(PodField::of, pod, old, PodChanges::ephemeralChanged) : errors;
   }
 
   /** Of a pod whose resources are changed through its subresource. */

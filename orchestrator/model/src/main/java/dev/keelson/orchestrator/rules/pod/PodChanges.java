@@ -205,6 +205,13 @@ public final class PodChanges {
     }
   }
 
+  /** A node runs a static pod from its file, and would never start a container that is added to the mirror pod. */
+  public static void ephemeralPossible(PodField stored) {
+    if (stored.exact() && stored.metadata().annotations().key(Pods.MIRROR).present()) {
+      stored.key("").forbidden("static pods do not support ephemeral containers");
+    }
+  }
+
   /** The subresource: containers may be added, none changed or removed. */
   public static void ephemeralChanged(PodField pod, PodField old) {
     Pods.common(pod);
