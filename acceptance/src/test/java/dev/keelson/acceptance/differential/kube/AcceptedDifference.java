@@ -507,21 +507,6 @@ enum AcceptedDifference {
     }
   },
 
-  /** Both refuse a claim without a size. Kubernetes also reports a changed spec only if the whole map is absent. */
-  EMPTY_REQUESTS_OF_A_CLAIM {
-    @Override
-    boolean concerns(Request request) {
-      return request.path().contains("/persistentvolumeclaims/") && request.body().toString()
-          .matches(".*(\"storage\":null|requests\"(,\"value\")?:\\{}|/requests/storage\"}).*");
-    }
-
-    @Override
-    Pair remove(Pair pair) {
-      return !pair.real().message().contains("spec.resources[storage]: Required value") ? pair
-          : pair.withoutOurs(cause -> FieldErrors.text(cause).startsWith("spec: Forbidden: spec is immutable"));
-    }
-  },
-
   /** Kubernetes compares the Go structs in an atomic list, where an empty value differs from a stored nil. */
   EMPTY_VALUE_IN_AN_ATOMIC_LIST {
     @Override

@@ -22,6 +22,7 @@ final class EmptyFields {
     return switch (resource.qualified()) {
       case "configmaps" -> ConfigMap.of(old).immutable().orElse(false) ? Optional.of("/binaryData") : Optional.empty();
       case "secrets" -> Secret.of(old).immutable().orElse(false) ? Optional.of("/data") : Optional.empty();
+      case "persistentvolumeclaims" -> Optional.of("/spec/resources/requests");
       case "storageclasses.storage.k8s.io" -> Optional.of("/parameters");
       default -> Optional.empty();
     };
