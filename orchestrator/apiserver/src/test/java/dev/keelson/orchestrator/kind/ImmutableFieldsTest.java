@@ -60,6 +60,28 @@ final class ImmutableFieldsTest {
     assertEquals(errors, writes.write("ephemeralcontainers", pod, old));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      beta.kubernetes.io/os | kubernetes.io/os      | a | ''
+      beta.kubernetes.io/os | kubernetes.io/os      | b | nodeAffinity
+      beta.kubernetes.io/os | kubernetes.io/arch    | a | nodeAffinity
+      kubernetes.io/os      | beta.kubernetes.io/os | a | nodeAffinity
+      """)
+  void the_affinity_of_a_volume_can_only_replace_a_beta_label(String oldKey, String key, String value, String field) {
+    var errors = RuleErrors.cluster("", "PersistentVolume").updated(volume(oldKey, "a"), volume(key, value));
+    assertEquals(field, errors.replaceFirst("(?s):.*", ""), errors);
+  }
+
+  private static String volume(String key, String value) {
+    return """
+        spec:
+          capacity: {storage: 1Gi}
+          accessModes: [ReadWriteOnce]
+          local: {path: /a}
+          nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: In, values: [%s]}]}]}}
+        """.formatted(key, value);
+  }
+
   private static String claim(String annotation, String name) {
     return """
         metadata: {annotations: {%s}}

@@ -77,9 +77,6 @@ final class PersistentVolumes {
     }
     Values.unchanged(spec.volumeMode().shownAs(volume.misspelled("volumeMode")), before.volumeMode());
     VolumeAttributes.ofChangedVolume(spec, before);
-    if (before.nodeAffinity().present()) {
-      Values.unchanged(spec.nodeAffinity().shownAs(volume.misspelled("nodeAffinity")), before.nodeAffinity(),
-          "field is immutable, except for updating from beta label to GA");
-    }
+    VolumeAffinity.changed(volume, old);
   }
 }
