@@ -27,6 +27,7 @@ import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
 import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import dev.keelson.orchestrator.verb.Update;
+import dev.keelson.orchestrator.verb.UpdateChecks;
 import dev.keelson.orchestrator.verb.Upsert;
 import dev.keelson.orchestrator.verb.WriteOptions;
 import java.time.InstantSource;
@@ -111,6 +112,9 @@ final class ScaleEndpoint {
       var before = shown(served, object);
       managers.toScale(object, before);
       var scale = scaling.apply(before);
+      if (!patched) {
+        UpdateChecks.uidPrecondition(write, scale, object);
+      }
       managers.toObject(scale, object);
       Scale.of(scale).editMetadata().removeManagedFields();
       Writer.checkPlace(call, served, scale);

@@ -135,7 +135,6 @@ public final class Update {
     }
     upsert.require(write);
     var desired = change.of(Optional.empty());
-    UpdateChecks.creatable(write, desired, kinds.release());
     var object = desired.object().deepCopy(); // the same object may be used the next time, and then needs its version
     ApiObject.of(object).editMetadata().removeResourceVersion();
     try {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The checks that apply to every update. */
-final class UpdateChecks {
+public final class UpdateChecks {
   private static final String POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io";
 
   private UpdateChecks() {}
@@ -21,12 +21,8 @@ final class UpdateChecks {
   static void identity(Write write, Change.Desired desired, ObjectNode old, Release release) {
     var object = desired.object();
     var resource = write.resource();
-    var uid = Metadata.uid(object);
-    if (!desired.patched() && !uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
-      throw Refusals.conflict(resource.group(), resource.plural(), write.subject().name(),
-          ("StorageError: invalid object, Code: 4, Key: %s/%s/%s, ResourceVersion: 0, AdditionalErrorMsg:"
-              + " Precondition failed: UID in precondition: %s, UID in object meta: %s").formatted(
-                  write.dryRun() ? "" : "/registry", resource.place().path(), path(write), uid, Metadata.uid(old)));
+    if (!desired.patched()) {
+      uidPrecondition(write, object, old);
     }
     var seen = Metadata.resourceVersion(object);
     boolean recent = release.atLeast(Release.V1_34);
@@ -40,10 +36,22 @@ final class UpdateChecks {
     }
   }
 
+  /** The uid in a PUT is a precondition, and so is checked before anything else. */
+  public static void uidPrecondition(Write write, ObjectNode object, ObjectNode old) {
+    var resource = write.resource();
+    var uid = Metadata.uid(object);
+    if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
+      throw Refusals.conflict(resource.group(), resource.plural(), write.subject().name(),
+          ("StorageError: invalid object, Code: 4, Key: %s/%s/%s, ResourceVersion: 0, AdditionalErrorMsg:"
+              + " Precondition failed: UID in precondition: %s, UID in object meta: %s").formatted(
+                  write.dryRun() ? "" : "/registry", resource.place().path(), path(write), uid, Metadata.uid(old)));
+    }
+  }
+
   /** An apply that names a uid is meant for that object, and must not create another. */
-  static void creatable(Write write, Change.Desired desired, Release release) {
-    var uid = Metadata.uid(desired.object());
-    if (desired.patched() && !uid.isEmpty() && release.atLeast(Release.V1_33)) {
+  public static void creatable(Write write, ObjectNode applied, Release release) {
+    var uid = Metadata.uid(applied);
+    if (!uid.isEmpty() && release.atLeast(Release.V1_33)) {
       throw Refusals.conflict(write.resource().group(), write.resource().plural(), write.subject().name(),
           "uid mismatch: the provided object specified uid " + uid + ", and no existing object was found");
     }

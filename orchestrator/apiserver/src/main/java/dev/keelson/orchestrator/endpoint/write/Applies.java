@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.verb.Ownership;
+import dev.keelson.orchestrator.verb.UpdateChecks;
 import dev.keelson.orchestrator.verb.Write;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.Optional;
@@ -92,6 +93,9 @@ public final class Applies {
         text -> Refusals.badRequest("error strict decoding YAML: " + text));
     return old -> {
       var object = merged(call, served, write, old, desired.deepCopy());
+      if (old.isEmpty()) {
+        UpdateChecks.creatable(write, object, call.release());
+      }
       Writer.checkPlace(call, served, object);
       old.ifPresent(there -> Writer.checkUid(call, served, desired, there));
       var stored = served.toDecided(codec.decode(object, target).object());
