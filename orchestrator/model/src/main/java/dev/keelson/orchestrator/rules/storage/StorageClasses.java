@@ -56,11 +56,8 @@ final class StorageClasses {
 
   /** Also the driver of a VolumeAttributesClass. */
   static void provisioner(FieldValue provisioner) {
-    if (provisioner.blank()) {
-      provisioner.required("");
-    } else {
-      Values.qualifiedName(provisioner.with(TextNode.valueOf(provisioner.text().toLowerCase(Locale.ROOT))));
-    }
+    Values.required(provisioner,
+        name -> Values.qualifiedName(name.with(TextNode.valueOf(name.text().toLowerCase(Locale.ROOT)))));
   }
 
   private static void topologies(ListField<TopologySelectorTermField> terms) {
