@@ -164,7 +164,8 @@ enum AcceptedDifference {
 
     @Override
     Pair remove(Pair pair) {
-      boolean missing = pair.ours().code() == 404 && (pair.real().code() == 201 || pair.real().code() == 422);
+      boolean missing = pair.ours().code() == 404 && (pair.real().code() == 201 || pair.real().code() == 422
+          || pair.real().message().startsWith("failed to create typed patch"));
       return missing ? new Pair(pair.real(), pair.real()) : pair;
     }
   },
@@ -248,6 +249,26 @@ enum AcceptedDifference {
       }
       var warnings = real.warnings().stream().filter(text -> !text.startsWith("299 - \"status.")).toList();
       return new Pair(new Answer(real.code(), warnings, real.body()), pair.ours());
+    }
+  },
+
+  /** Kubernetes marks the pod as disrupted before it validates the options, and leaves the mark if they are invalid. */
+  REFUSED_EVICTION {
+    @Override
+    boolean follows(List<Request> earlier) {
+      return earlier.stream().anyMatch(request -> request.path().endsWith("/eviction"));
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      JsonNode body = pair.real().body().deepCopy();
+      if (!body.path("metadata").has("deletionTimestamp") && body.at("/status/conditions") instanceof ArrayNode all) {
+        all.removeIf(condition -> condition.path("reason").asText().equals("EvictionByEvictionAPI"));
+        if (all.isEmpty()) {
+          body.withObject("/status").remove("conditions");
+        }
+      }
+      return new Pair(pair.real().with(body), pair.ours());
     }
   },
 
@@ -425,7 +446,21 @@ enum AcceptedDifference {
   QOS_OF_EMPTY_POD_RESOURCES {
     @Override
     Pair remove(Pair pair) {
-      return pair.ours().body().at("/spec/resources").equals(Json.object()) ? withRealQos(pair) : pair;
+      return pair.ours().body().at("/spec/resources").equals(Json.object())
+          && pair.real().body().at("/status/qosClass").asText().equals("BestEffort") ? withRealQos(pair) : pair;
+    }
+  },
+
+  /** Kubernetes lets the creator of a pod choose its class, whatever its resources are. */
+  QOS_FROM_THE_CLIENT {
+    @Override
+    boolean concerns(Request request) {
+      return request.body().path("status").has("qosClass");
+    }
+
+    @Override
+    Pair remove(Pair pair) {
+      return pair.real().code() == 201 ? withRealQos(pair) : pair;
     }
   },
 
@@ -607,11 +642,11 @@ enum AcceptedDifference {
     return Stream.of("manager", "operation", "subresource").map(entry::path).toList();
   }
 
-  /** Gives Keelson's pod the class of the real one, if that is BestEffort. */
+  /** Gives Keelson's pod the class of the real one. */
   private static Pair withRealQos(Pair pair) {
     JsonNode body = pair.ours().body().deepCopy();
     var real = pair.real().body().at("/status/qosClass").asText();
-    if (body.path("status").has("qosClass") && real.equals("BestEffort")) {
+    if (body.path("status").has("qosClass")) {
       body.withObject("/status").put("qosClass", real);
     }
     return new Pair(pair.real(), pair.ours().with(body));

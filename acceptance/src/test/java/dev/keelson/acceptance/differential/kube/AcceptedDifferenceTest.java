@@ -62,6 +62,17 @@ final class AcceptedDifferenceTest {
     assertFalse(new Pair(invalid("Forbidden"), stored("{}")).withoutOurs(extra).agrees());
   }
 
+  @Test
+  void only_a_pod_that_stays_may_lack_the_mark_of_an_eviction() {
+    var marked = "\"status\": {\"conditions\": [{\"reason\": \"EvictionByEvictionAPI\"}]}}";
+    var unmarked = "\"status\": {}}";
+    var deleted = "{\"metadata\": {\"deletionTimestamp\": \"TIME\"}, ";
+    var difference = AcceptedDifference.REFUSED_EVICTION;
+    assertTrue(difference.remove(new Pair(stored("{" + marked), stored("{" + unmarked))).agrees());
+    assertFalse(difference.remove(new Pair(stored("{" + unmarked), stored("{" + marked))).agrees());
+    assertFalse(difference.remove(new Pair(stored(deleted + marked), stored(deleted + unmarked))).agrees());
+  }
+
   private static boolean agree(Answer real, Answer ours) {
     var pair = new Pair(real, ours);
     for (var difference : AcceptedDifference.values()) {
