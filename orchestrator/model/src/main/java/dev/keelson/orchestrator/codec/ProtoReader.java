@@ -110,7 +110,7 @@ final class ProtoReader {
         default -> entry.skip();
       }
     }
-    map.set(key, value.isMissingNode() ? Zeros.of(shape) : value);
+    map.set(key, value.isMissingNode() ? Zeros.ofEntry(shape) : value);
   }
 
   /** A list where protobuf allows none: a message with {@code repeated items = 1}. All of them hold texts. */

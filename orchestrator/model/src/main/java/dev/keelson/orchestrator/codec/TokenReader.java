@@ -177,7 +177,7 @@ final class TokenReader {
       tokens.nextToken();
       path.key(key);
       var value = value(shape.values(), struct, position, levels + 1);
-      if (map.replace(key, value.isMissingNode() ? Zeros.of(shape.values()) : value) != null) {
+      if (map.replace(key, value.isMissingNode() ? Zeros.ofEntry(shape.values()) : value) != null) {
         findings.duplicate(path);
       }
       path.leave();

@@ -45,6 +45,11 @@ final class Zeros {
     };
   }
 
+  /** For a map's entry without a value. Kubernetes reads stored nil bytes as empty ones. */
+  static JsonNode ofEntry(Shape values) {
+    return values == ScalarShape.BYTES ? EMPTY : of(values);
+  }
+
   /** The zero value of a type. */
   static JsonNode of(Shape shape) {
     return switch (shape) {
