@@ -41,7 +41,7 @@ public final class UpdateChecks {
     var resource = write.resource();
     var uid = Metadata.uid(object);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
-      throw Refusals.conflict(resource.group(), resource.plural(), write.subject().name(),
+      throw Refusals.conflict(write.group(), resource.plural(), write.subject().name(),
           ("StorageError: invalid object, Code: 4, Key: %s/%s/%s, ResourceVersion: 0, AdditionalErrorMsg:"
               + " Precondition failed: UID in precondition: %s, UID in object meta: %s").formatted(
                   write.dryRun() ? "" : "/registry", resource.place().path(), path(write), uid, Metadata.uid(old)));
@@ -52,7 +52,7 @@ public final class UpdateChecks {
   public static void creatable(Write write, ObjectNode applied, Release release) {
     var uid = Metadata.uid(applied);
     if (!uid.isEmpty() && release.atLeast(Release.V1_33)) {
-      throw Refusals.conflict(write.resource().group(), write.resource().plural(), write.subject().name(),
+      throw Refusals.conflict(write.group(), write.resource().plural(), write.subject().name(),
           "uid mismatch: the provided object specified uid " + uid + ", and no existing object was found");
     }
   }

@@ -53,7 +53,7 @@ public record Write(
   }
 
   /** Events are served in two groups. */
-  private String group() {
+  String group() {
     return resource().has(Trait.HOUR) ? subject.requested().group() : resource().group();
   }
 
