@@ -27,8 +27,11 @@ final class TemplateGeneration {
   /** Clients cannot set it. */
   static void go(DaemonSet daemons, DaemonSet old) {
     var before = old.metadata().annotations().getOrDefault(ANNOTATION, "1");
-    boolean changed = !daemons.spec().template().sameAs(old.spec().template());
-    put(daemons, changed ? next(before) : before);
+    put(daemons, isChanged(daemons, old) ? next(before) : before);
+  }
+
+  static boolean isChanged(DaemonSet daemons, DaemonSet old) {
+    return !daemons.spec().template().sameAs(old.spec().template());
   }
 
   /** For a write of the status. Unchanged annotations may be shared with the stored object, and are left alone. */

@@ -20,6 +20,7 @@ import dev.keelson.orchestrator.rules.fields.networking.v1.IngressField;
 import dev.keelson.orchestrator.rules.meta.Metadata;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.warning.AddressWarnings;
 import dev.keelson.orchestrator.warning.Findings;
@@ -50,7 +51,7 @@ final class Warnings {
           .forEach(warnings);
     }
     // Updates of pods are frequent, and seldom come from people.
-    boolean newPods = old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(object, old));
+    boolean newPods = old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(resource, object, old));
     if (newPods) {
       PodTemplates.of(resource).ifPresent(template -> PodWarnings.find(template.apply(value), found));
     }
@@ -100,7 +101,10 @@ final class Warnings {
     }
   }
 
-  private static boolean isNewSpec(ObjectNode object, JsonNode old) {
+  private static boolean isNewSpec(Resource resource, ObjectNode object, JsonNode old) {
+    if (resource.kind().equals("DaemonSet")) { // the only kind whose template has a generation of its own
+      return TemplateGeneration.isChanged(DaemonSet.of(object), DaemonSet.of(old));
+    }
     return ApiObject.of(object).metadata().generation() != ApiObject.of(old).metadata().generation();
   }
 
