@@ -117,15 +117,18 @@ public final class Deletion {
   }
 
   private static void propagate(Resource resource, ObjectNode object, DeleteRequest options) {
-    if (resource.has(Trait.HOUR)) {
-      return; // the garbage collector ignores events
+    var finalizers = Metadata.finalizers(object);
+    if (resource.has(Trait.HOUR)) { // the garbage collector ignores events, and would never remove its finalizers
+      if (finalizers.removeAll(List.of(ORPHAN, FOREGROUND))) {
+        Metadata.finalizers(object, finalizers);
+      }
+      return;
     }
     var policy = options.propagation()
         .orElse(resource.has(Trait.ORPHAN) ? Propagation.ORPHAN : Propagation.BACKGROUND);
     if (Namespaces.isOne(resource) && options.forbidsOrphans()) {
       policy = Propagation.FOREGROUND;
     }
-    var finalizers = Metadata.finalizers(object);
     if (options.propagation().isEmpty() && (finalizers.contains(ORPHAN) || finalizers.contains(FOREGROUND))) {
       return;
     }
