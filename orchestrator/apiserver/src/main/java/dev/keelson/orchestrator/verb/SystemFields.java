@@ -38,7 +38,9 @@ public final class SystemFields {
       metadata.removeNamespace();
     }
     if (metadata.name().isEmpty() && !metadata.generateName().isEmpty()) {
-      metadata.setName(name(metadata.generateName()));
+      // An IPAddress is named by its address, which a suffix would spoil.
+      boolean literal = write.resource().qualified().equals("ipaddresses.networking.k8s.io");
+      metadata.setName(literal ? metadata.generateName() : name(metadata.generateName()));
     }
     identify(object);
   }
