@@ -99,7 +99,9 @@ final class ConsensusTest {
       arm(Failpoint.BEFORE_CONFIGURATION_APPLY, id -> id <= lastFounder);
       cluster.promote(learner);
       recover();
-      Await.until("it votes", () -> cluster.all().stream().allMatch(member -> member.replica().isVoter(learner)));
+      Await.until("it votes", () -> cluster.all().stream().allMatch(member -> member.replica().isVoter(learner)),
+          () -> cluster.all().stream().map(member -> member.id() + ": " + member.replica().isVoter(learner) + " "
+              + member.replica().status()).toList().toString());
     }
 
     /** The old leader's last entries are replaced. */
