@@ -14,6 +14,7 @@ import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.checkpoint.CheckpointSender;
 import dev.keelson.raft.checkpoint.LogKeeper;
 import dev.keelson.raft.disk.SupersededMembers;
+import dev.keelson.raft.membership.Configuration;
 import dev.keelson.raft.proposal.Limits;
 import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.raft.wire.Method;
@@ -273,6 +274,10 @@ public final class RatisReplica implements Replica {
   }
 
   /** By the newest configuration in this member's log, committed or not. */
+  Configuration configuration() {
+    return node.configuration();
+  }
+
   boolean isVoter(long memberId) {
     return node.isVoter(memberId);
   }

@@ -212,7 +212,8 @@ public final class PeerRpc implements RaftServerRpc {
         throw new IOException("this member has lost some of its data");
       }
       AppendEntriesRequestProto judged = ElectionGate.judge(server, request);
-      CompletableFuture<AppendEntriesReplyProto> answer = parts.steps.take(() -> server.appendEntriesAsync(judged));
+      CompletableFuture<AppendEntriesReplyProto> answer =
+          parts.steps.take(() -> OverlappingAppends.append(self, judged));
       return (beat ? answer : confirmed(self, request, bytes, answer)).thenApply(reply -> RaftMessages.payload(
           parts.watchers.addTo(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex()))));
     } catch (IOException refused) {
