@@ -198,6 +198,7 @@ final class RatisNode implements AutoCloseable {
             .setListenersInNewConf(peers(next.learners(), RaftPeerRole.LISTENER))
             .build());
     try {
+      parts.appenders().dropFormerMembers();
       return server.setConfigurationAsync(request).thenAccept(RatisNode::requireSuccess);
     } catch (IOException | RuntimeException refused) {
       return CompletableFuture.failedFuture(refused);

@@ -4,6 +4,7 @@ import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ratis.TestCluster.Running;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,23 @@ final class PromotionTest {
 
       cluster.network.heal();
       cluster.putOnAll(cluster.leader(), "after", "1");
+    }
+  }
+
+  @Test
+  void a_leader_that_is_elected_while_the_learner_leaves_completes_the_promotion() throws Exception {
+    try (TestCluster cluster = TestCluster.hasty(2, directory)) {
+      long learner = cluster.addLearner();
+      Await.until("it learns", () -> cluster.all().stream().map(member -> member.replica().configuration())
+          .allMatch(known -> known.settled() && known.learners().contains(learner)));
+      var founders = cluster.all().subList(0, 2);
+      BooleanSupplier joint = () -> founders.stream().anyMatch(member -> !member.replica().configuration().settled());
+      cluster.network.cutWhile(joint, founders.getFirst().id());
+      cluster.promote(learner);
+      Await.until("the leader is deposed during the change",
+          () -> joint.getAsBoolean() && founders.stream().noneMatch(member -> member.replica().status().leads()));
+      cluster.network.heal();
+      Await.until("it votes", () -> cluster.all().stream().allMatch(member -> member.replica().isVoter(learner)));
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
@@ -146,6 +147,19 @@ public final class Appenders implements Heartbeats {
 
   CommitNotices commitNotices(Runnable send) {
     return new CommitNotices(loop, time, send);
+  }
+
+  /**
+   * Stops sending to members that have left the configuration, which must be settled. Ratis omits that if the leader
+   * was elected during the change, and then refuses to add such a member again.
+   */
+  public void dropFormerMembers() {
+    RaftConfiguration now = division().getRaftConf();
+    current.forEach((peer, appender) -> {
+      if (appender.isRunning() && now.getPeer(peer, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) == null) {
+        appender.getLeaderState().restart(appender); // starts a new one only for a member
+      }
+    });
   }
 
   /** Those of these followers that have answered lately. */

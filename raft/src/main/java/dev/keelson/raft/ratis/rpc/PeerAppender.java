@@ -385,10 +385,10 @@ final class PeerAppender extends LogAppenderBase {
         if (!WatcherReport.isUnwatched(reply)) {
           commitNotices.expedite();
         }
-        if (follower.updateMatchIndex(reply.getMatchIndex())) {
-          follower.updateNextIndex(reply.getMatchIndex() + 1);
-          if (getLeaderState().isFollowerBootstrapping(follower)
-              || !appenders.commits().confirmed(term, reply.getMatchIndex())) {
+        long match = match(reply);
+        if (follower.updateMatchIndex(match)) {
+          follower.updateNextIndex(match + 1);
+          if (getLeaderState().isFollowerBootstrapping(follower) || !appenders.commits().confirmed(term, match)) {
             getLeaderState().onFollowerSuccessAppendEntries(follower);
           }
         }
@@ -407,6 +407,12 @@ final class PeerAppender extends LogAppenderBase {
     if (hasAppendEntries()) {
       notifyLogAppender();
     }
+  }
+
+  /** A joining member that has the whole log gets no entry to confirm. What it has committed matches too. */
+  private long match(AppendEntriesReplyProto reply) {
+    return getLeaderState().isFollowerBootstrapping(getFollower()) && getFollower().hasAttemptedToInstallSnapshot()
+        ? Math.max(reply.getMatchIndex(), reply.getFollowerCommit()) : reply.getMatchIndex();
   }
 
   private synchronized void forget(OpenRequest sent) {
