@@ -8,10 +8,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import jdk.net.ExtendedSocketOptions;
 
 /** Forwards loopback ports to the nodes, and remembers for which client it opened each connection. Any thread. */
 final class Forwarder {
   private static final int CONNECT_MILLIS_MAX = 2000;
+  /** A node that has lost power closes no connection, and the client's own keepalive probes reach only this process. */
+  private static final int KEEPALIVE_SECONDS = 5;
+  private static final int KEEPALIVE_PROBES = 3;
 
   /** By the connection to the node. */
   private final Map<Connection, Socket> clients = new ConcurrentHashMap<>();
@@ -19,6 +23,9 @@ final class Forwarder {
   Relay forward(int port, InetSocketAddress target) throws IOException {
     return Relay.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), client -> {
       try (var server = new Socket()) {
+        server.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_SECONDS)
+            .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEPALIVE_SECONDS)
+            .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, KEEPALIVE_PROBES);
         server.connect(target, CONNECT_MILLIS_MAX);
         var onward = new Connection((InetSocketAddress) server.getLocalSocketAddress(), target);
         clients.put(onward, client);

@@ -18,8 +18,8 @@ final class NetworkPlan {
     var steps = new ArrayList<Step>();
     steps.add(ip("netns add " + hub, "link add " + layout.name() + " type veth peer name machine netns " + hub,
         "addr add " + four.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
-    steps.add(in(hub, ip("link set lo up", "link add bridge type bridge", "link set machine master bridge up",
-        "addr add " + four.hub() + "/24 dev bridge", "link set bridge up",
+    steps.add(in(hub, ip("link set lo up", "link add bridge type bridge", "link set bridge address " + mac(1),
+        "link set machine master bridge up", "addr add " + four.hub() + "/24 dev bridge", "link set bridge up",
         layout.settings().is(Setting.EGRESS) ? "route add default via " + four.machine()
             : "route add unreachable default",
         // The machine would send these back to the nodes.
@@ -37,7 +37,7 @@ final class NetworkPlan {
     var node = Layout.node(index);
     var name = layout.name(node);
     var hub = layout.name(Layout.HUB);
-    var inside = new ArrayList<>(List.of("link set lo up", "link set eth0 up"));
+    var inside = new ArrayList<>(List.of("link set lo up", "link set eth0 address " + mac(11 + index) + " up"));
     for (var family : layout.families(hasIpv6)) {
       inside.add("addr add " + family.node(index) + "/" + family.length() + " dev eth0"
           + (family.isSix() ? " nodad" : ""));
@@ -47,6 +47,21 @@ final class NetworkPlan {
         ip("netns add " + name, "link add " + node + " netns " + hub + " type veth peer name eth0 netns " + name),
         in(hub, ip("link set " + node + " master bridge up")), in(name, ip(inside.toArray(String[]::new))),
         in(name, nft(storeRules(layout) + machineRules(layout, hasIpv6))));
+  }
+
+  /**
+   * Fixed, so that the neighbours' ARP entries stay valid when a node's network is created again. A bridge without an
+   * address would take that of one of its ports.
+   */
+  private static String mac(int host) {
+    return "02:00:00:00:00:%02x".formatted(host);
+  }
+
+  /** The link would stay for as long as sockets linger in the namespace. A killed start may not have created it. */
+  static List<Step> removeNode(Layout layout, int index) {
+    var node = Layout.node(index);
+    return List.of(in(layout.name(Layout.HUB), ip("link delete " + node).optional()),
+        ip("netns delete " + layout.name(node)));
   }
 
   /**

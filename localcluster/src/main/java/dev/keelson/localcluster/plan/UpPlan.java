@@ -79,7 +79,7 @@ public record UpPlan(Layout layout, Host host) {
               .withVariables(Map.of(Administrators.FILE_VARIABLE, layout.file(Layout.STORE_ADMINS).toString()))));
       return steps;
     }
-    steps.addAll(networks(running));
+    steps.addAll(networks(running, absent));
     steps.addAll(hubPrograms(running));
     absent.forEach(i -> steps.addAll(node(i)));
     // Also for those that run: the command that started them may have been killed before this step.
@@ -106,14 +106,19 @@ public record UpPlan(Layout layout, Host host) {
   }
 
   /** All networks exist before the first node starts, so a node that runs shows that they are complete. */
-  private List<Step> networks(Running running) {
+  private List<Step> networks(Running running, List<Integer> absent) {
     var steps = new ArrayList<Step>();
     boolean hasIpv6 = host.network().hasIpv6();
     if (!running.namespaces().contains(Layout.HUB)) {
       steps.addAll(NetworkPlan.hub(layout, hasIpv6));
     }
-    layout.indexes().stream().filter(i -> !running.namespaces().contains(Layout.node(i)))
-        .forEach(i -> steps.addAll(NetworkPlan.node(layout, hasIpv6, i)));
+    for (int index : absent) {
+      if (running.namespaces().contains(Layout.node(index))) {
+        // A machine that boots has none of its former addresses, routes and rules.
+        steps.addAll(NetworkPlan.removeNode(layout, index));
+      }
+      steps.addAll(NetworkPlan.node(layout, hasIpv6, index));
+    }
     if (layout.settings().is(Setting.EGRESS)) {
       steps.addAll(EgressPlan.add(layout, host.firewall()));
       if (EgressPlan.nameServers(layout, host.network()).isEmpty()) {
@@ -150,9 +155,10 @@ public record UpPlan(Layout layout, Host host) {
     var node = Layout.node(index);
     var name = layout.name(node);
     var disk = layout.file(node);
-    var command = List.of("unshare", "--mount", "--uts", "--ipc", "--cgroup", "--pid", "--fork", "--kill-child",
-        "bash", layout.file("node.sh").toString(), node, disk.toString(), layout.four().node(index),
-        layout.directory().toString(), host.product().home().toString(), host.product().javaHome().toString());
+    var command = List.of("unshare", "--mount", "--uts", "--ipc", "--cgroup", "--pid", "--fork",
+        "--kill-child=PWR", "bash", layout.file("node.sh").toString(), node, disk.toString(),
+        layout.four().node(index), layout.directory().toString(), host.product().home().toString(),
+        host.product().javaHome().toString());
     return List.of(new RemoveGroup(name), new CreateGroup(name),
         Write.program(disk.resolve("services/member"), Services.member(layout, host, index)),
         Write.program(disk.resolve("services/agent"), Services.agent(layout, host, index)),

@@ -7,6 +7,8 @@ set -euo pipefail
 name=$1 own=$2 address=$3
 shift 3
 trap exit TERM # a process 1 ignores what it has no trap for, and the cluster may be stopped at any moment
+# A power cut. The link goes first, because the kernel would close the node's connections and answer new ones.
+trap 'ip link set eth0 down || true; exit' PWR
 umask 022
 rm -f "${own:?}/discard-pods"
 

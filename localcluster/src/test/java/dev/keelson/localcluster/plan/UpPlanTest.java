@@ -64,6 +64,15 @@ final class UpPlanTest {
   }
 
   @Test
+  void a_killed_node_gets_a_new_network_with_the_same_hardware_address() {
+    var name = USUAL.layout().name("node2");
+    assertEquals(List.of("link delete node2", "netns delete " + name, "netns add " + name,
+            "link set eth0 address 02:00:00:00:00:0c up"),
+        commands(USUAL.start(runs("node1", "node3"), SECRETS)).lines()
+            .filter(line -> line.matches("(netns|link delete|link set eth0) .*")).toList());
+  }
+
+  @Test
   void what_a_killed_start_has_left_is_removed() {
     var half = new Running(Set.of(), Set.of("hub"), true, Set.of("up.conf"));
     assertEquals("ip -batch -\nlink delete %1$s\nip -batch -\nnetns delete %1$s-hub\n".formatted(USUAL.layout().name()),
