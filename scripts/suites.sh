@@ -2,15 +2,15 @@
 # The suites of acceptance tests, and how one is chosen. Sourced by ./dev and .ci/run, in the root of the checkout.
 # Each class *IT has one JUnit tag: core, machines, or the name of a suite. SuitesTest checks that.
 
-readonly suites=(store api nodes install tutorials console)
+readonly suites=(store api nodes install tutorials console failover)
 
 # The suites that cover a file. The first matching line counts.
 suites_covering() {
   case $1 in
     acceptance/*IT.java) [[ ! -e $1 ]] || tags_of "$1" ;;
     acceptance/*/tidy/*) ;;
-    acceptance/*/agents/*) echo nodes install tutorials console ;;
-    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install ;;
+    acceptance/*/agents/*) echo nodes install tutorials console failover ;;
+    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install failover ;;
     acceptance/*) echo "${suites[*]}" ;;
     */src/test/*) ;;
     docs/start/install.md | docs/operate/cluster.md | docs/operate/upgrades.md) echo install ;;
@@ -19,13 +19,13 @@ suites_covering() {
     docs/reference/kubernetes-resources.md) echo api ;;
     examples/*) echo tutorials ;;
     docs/* | *.md) ;; # the core checks the other generated pages
-    store/* | raft/* | api/*) echo store api ;;
+    store/* | raft/* | api/*) echo store api failover ;;
     etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
     orchestrator/generator/*/tables/*) ;; # its output is committed
-    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials ;;
-    orchestrator/* | agent/*) echo api nodes install tutorials console ;;
-    setup/*) echo api install ;;
-    localcluster/* | images/*) echo nodes install tutorials ;;
+    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover ;;
+    orchestrator/* | agent/*) echo api nodes install tutorials console failover ;;
+    setup/*) echo api install failover ;;
+    localcluster/* | images/*) echo nodes install tutorials failover ;;
     console/*) echo console ;;
     bench/*) echo nodes ;;
     *) echo "${suites[*]}" ;;

@@ -23,7 +23,7 @@ need_programs() {
       need_as_root /usr/lib/nginx/modules/ngx_stream_module.so:libnginx-mod-stream
       ((EUID != 0)) || { need_kubernetes && need_containerd_2; }
       ;;
-    install) need_as_root /lib/systemd/systemd:systemd ;;
+    install | failover) need_as_root /lib/systemd/systemd:systemd ;;
     tutorials)
       need_as_root "${lab_packages[@]:?}" buildah:buildah
       ((EUID != 0)) || need_prometheus_image || say "the tutorial that enables monitoring will fail"

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SuitesTest {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern TAG = Pattern.compile("^( *)@Tag\\((.*)\\)");
-  private static final String ALL = "store api nodes install tutorials console";
+  private static final String ALL = "store api nodes install tutorials console failover";
 
   /** A repository with one commit. */
   private static final String REPOSITORY = """
@@ -53,7 +53,7 @@ final class SuitesTest {
 
   @ParameterizedTest
   @CsvSource({
-      "raft/src/main/java/A.java, store api",
+      "raft/src/main/java/A.java, store api failover",
       "raft/src/test/java/ATest.java, ''",
       "docs/start/console.md, ''",
       "docs/start/install.md, install",
@@ -75,8 +75,10 @@ final class SuitesTest {
   void changed_moved_and_new_files_are_affected() throws IOException {
     assertEquals("", run(directory, REPOSITORY + "affected_suites HEAD"));
     assertEquals("console", run(directory, "echo b >console/a; affected_suites HEAD"));
-    assertEquals("api install console", run(directory, "git mv setup/b console; affected_suites HEAD | xargs"));
-    assertEquals("store api install console", run(directory, "touch 'store/a new file'; affected_suites HEAD | xargs"));
+    assertEquals("api install console failover",
+        run(directory, "git mv setup/b console; affected_suites HEAD | xargs"));
+    assertEquals("store api install console failover",
+        run(directory, "touch 'store/a new file'; affected_suites HEAD | xargs"));
   }
 
   @Test
@@ -88,7 +90,7 @@ final class SuitesTest {
 
   @Test
   void ci_runs_the_core_and_then_the_suite_of_its_commit() throws IOException {
-    assertEquals(ALL, run(directory, "for last in {0..5}; do suite_of_commit 0000000${last}abcdef; done | xargs"));
+    assertEquals(ALL, run(directory, "for last in {0..6}; do suite_of_commit 0000000${last}abcdef; done | xargs"));
     var printed = ci("echo dev $*");
     var suite = run(directory, "suite_of_commit $(git rev-parse HEAD)");
     assertEquals("dev test\nthis commit selects the suite %s\ndev test --suite=%1$s\nexit 0".formatted(suite), printed);
