@@ -69,6 +69,11 @@ public final class UpCommand implements Callable<Integer> {
       description = "Built-in parts to turn off: " + OptionalPart.CHOICES + " (default: none).")
   private @Nullable String disable;
 
+  @Option(names = "--failover", paramLabel = "MODE",
+      description = "When the pods of a dead machine are replaced: fast, within seconds, or kubernetes, after about six"
+          + " minutes (default: fast for a new cluster).")
+  private @Nullable String failover;
+
   @Option(names = "--egress", arity = "0..1", paramLabel = "true|false",
       description = "Give pods access to external networks, by enabling IPv4 forwarding and masquerading on this"
           + " machine (default: false).")
@@ -185,6 +190,7 @@ public final class UpCommand implements Callable<Integer> {
       case DISABLE_NETWORK_POLICY -> disableNetworkPolicy;
       case DISABLE_KUBE_PROXY -> disableKubeProxy;
       case DISABLE -> disable;
+      case FAILOVER -> failover;
       case EGRESS -> egress;
       case DNS -> dns;
       case HOLLOW -> hollow;

@@ -20,6 +20,8 @@ public final class Changes {
   /** Files that {@code up} would overwrite, and {@code down --wipe} delete, whoever made them. */
   private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");
 
+  private static final Settings NEW_CLUSTER = new Settings(Map.of(Setting.FAILOVER, "fast"));
+
   private Changes() {}
 
   /**
@@ -33,7 +35,7 @@ public final class Changes {
       throw new UserError("the directory does not contain a local cluster, and \"" + foreign.get()
           + "\" in it would be overwritten: choose an empty directory with --dir");
     }
-    var before = saved.orElse(Settings.DEFAULT);
+    var before = saved.orElse(NEW_CLUSTER);
     var wanted = remembered(before, running, caller).with(given);
     wanted = wanted.with(implied(wanted, given, running));
     for (var setting : FIXED) {
@@ -46,10 +48,11 @@ public final class Changes {
     return wanted;
   }
 
-  /** The variables of {@code ./dev up} hold for one start, except those that the data depends on. */
+  /** The variables of {@code ./dev up} hold for one start, except failover and those that the data depends on. */
   private static Settings remembered(Settings saved, Running running, Caller caller) {
     var kept = new EnumMap<Setting, String>(Setting.class);
     FIXED.forEach(setting -> kept.put(setting, saved.get(setting)));
+    kept.put(Setting.FAILOVER, saved.get(Setting.FAILOVER));
     return caller.isCheckout() && !running.hasMembers() ? new Settings(kept) : saved;
   }
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /** The command lines of servers and agents. Those in nodes are scripts, which anybody can read and change. */
 final class Services {
   /** The settings that are flags of the servers, with the same names. */
-  static final List<Setting> SWITCHES =
-      List.of(Setting.POD_NETWORK, Setting.DISABLE_NETWORK_POLICY, Setting.DISABLE_KUBE_PROXY, Setting.DISABLE);
+  static final List<Setting> SWITCHES = List.of(Setting.POD_NETWORK, Setting.DISABLE_NETWORK_POLICY,
+      Setting.DISABLE_KUBE_PROXY, Setting.DISABLE, Setting.FAILOVER);
 
   private Services() {}
 

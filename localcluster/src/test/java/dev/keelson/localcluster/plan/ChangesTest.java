@@ -50,6 +50,14 @@ final class ChangesTest {
   }
 
   @Test
+  void only_a_new_cluster_gets_fast_failover_and_keeps_it_until_a_flag_changes_it() {
+    var created = Optional.of(Changes.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
+    assertEquals("fast", Changes.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.FAILOVER));
+    assertEquals(Settings.DEFAULT, Changes.apply(created, Map.of(Setting.FAILOVER, "kubernetes"), COMPLETE, KEELSON));
+    assertEquals("kubernetes", apply(Map.of(), STOPPED).get(Setting.FAILOVER));
+  }
+
+  @Test
   void the_ports_of_nodes_can_change() {
     assertEquals("12000", apply(Map.of(Setting.PORT_BASE, "12000"), COMPLETE).get(Setting.PORT_BASE));
   }

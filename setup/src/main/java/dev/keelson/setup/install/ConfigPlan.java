@@ -168,6 +168,12 @@ final class ConfigPlan {
     return address;
   }
 
+  /** The server's own default stays that of Kubernetes, so that an upgrade changes no existing cluster. */
+  static MachineConfig forNewCluster(MachineConfig config) {
+    return config.server("failover").isPresent() ? config
+        : config.with(HEADER, List.of(inSection(SERVER, "failover", "fast")));
+  }
+
   /** Sets the ticket that the user gave. It replaces an earlier one, because tokens expire and servers go. */
   MachineConfig withTicket(MachineConfig config, Program program, String ticket) {
     Value current = config.values(program).get(Keys.JOIN);

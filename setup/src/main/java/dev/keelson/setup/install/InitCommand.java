@@ -66,6 +66,11 @@ public final class InitCommand implements Callable<Integer> {
       description = "Built-in parts to turn off, separated by commas: " + OptionalPart.CHOICES + " (default: none).")
   List<String> disabled = List.of();
 
+  @Option(names = "--failover", paramLabel = "MODE",
+      description = "When the pods of a dead machine are replaced: fast, within seconds, or kubernetes, after about six"
+          + " minutes (default: fast for a new cluster).")
+  @Nullable String failover;
+
   @Option(names = "--load-balancer-pool", paramLabel = "RANGE",
       description = "Unused IP addresses for services of type LoadBalancer, for example 10.0.0.200-10.0.0.250"
           + " (default: none).")

@@ -53,6 +53,9 @@ final class Planner {
     var identity = Identity.choose(request, stored, host, files.joinedName(), joined.map(Cluster.Verified::server));
     config = editor.complete(
         config, identity, joined.map(Cluster.Verified::settings).orElse(Map.of()), host.addresses());
+    if (role == Role.FIRST_SERVER && !files.isServer()) {
+      config = ConfigPlan.forNewCluster(config);
+    }
     if (ticket.isPresent() && (joinsAgain || takesTicket(role, stored, files))) {
       config = editor.withTicket(config, ticketReader(role), ticket.get().text());
     }

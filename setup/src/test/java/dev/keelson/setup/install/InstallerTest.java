@@ -95,6 +95,7 @@ final class InstallerTest {
           initial-advertise-peer-urls: https://10.0.0.2:2380
           listen-client-urls: http://127.0.0.1:2379
           advertise-client-urls: http://127.0.0.1:2379
+          failover: fast
         agent:
           data-dir: ROOT/var/lib/keelson-agent
           join: TOKEN@https://10.0.0.2:6443
@@ -139,6 +140,26 @@ final class InstallerTest {
     machine.listeners.clear();
     assertEquals(first, joinLines(machine.run("init")));
     assertEquals(List.of("start " + Unit.SERVER, "start " + Unit.AGENT), machine.changes);
+  }
+
+  @Test
+  void an_existing_cluster_gets_fast_failover_only_from_the_flag() throws Exception {
+    machine.run("init", "--failover=kubernetes");
+    assertEquals(Optional.of("kubernetes"), machine.config().server("failover"));
+
+    operatorWrites("config.yaml", machine.config().text().replace("failover: kubernetes\n", ""));
+    machine.run("init");
+    assertEquals(Optional.empty(), machine.config().server("failover"));
+
+    refused("failover", "init", "--failover=quick");
+    machine.run("init", "--failover=fast");
+    assertEquals(Optional.of("fast"), machine.config().server("failover"));
+  }
+
+  @Test
+  void a_joining_server_is_left_to_inherit_the_failover_mode() throws Exception {
+    machine.run("join", "--as=server", serverTicket);
+    assertEquals(Optional.empty(), machine.config().server("failover"));
   }
 
   @Test

@@ -69,6 +69,14 @@ class SharedSettingsTest {
   }
 
   @Test
+  void an_upgraded_cluster_keeps_the_failover_of_kubernetes_until_it_is_replaced() {
+    var _ = new StoredRecord<>(store, "settings", Object.class).update(_ -> Map.of("flags", Map.of()));
+    assertThrows(UserError.class, () -> start(false, "--failover=fast"));
+    start(true, "--failover=fast");
+    assertEquals("fast", start(false).get("failover"));
+  }
+
+  @Test
   void replacing_changes_only_what_is_given() {
     server(POOL, "--cluster-cidr=10.1.0.0/16").share(store);
     start(true, "--load-balancer-pool=");
