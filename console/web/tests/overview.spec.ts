@@ -23,6 +23,32 @@ test('the overview shows who leads, usage, a pending pod and its author', async 
   await expect(problem).toBeHidden();
 });
 
+test('the overview shows the failover mode', async ({page}) => {
+  await page.goto('/ui/');
+  await expect(page.getByRole('region', {name: 'Health'})).toContainText('failover: fast');
+});
+
+test('the overview shows lost and fenced machines with the evidence', async ({page}) => {
+  // Real nodes in these states would disturb the other tests.
+  const status = {conditions: [{type: 'Ready', status: 'Unknown', reason: 'MachineLost', message: 'No response.'}]};
+  const items = [
+    {metadata: {name: 'a', uid: 'a'}, status},
+    {metadata: {name: 'b', uid: 'b'}, status, spec: {taints: [{key: 'keelson.dev/fenced', effect: 'NoSchedule'}]}},
+  ];
+  await page.route(url => url.pathname === '/api/v1/nodes' && !url.searchParams.has('watch'),
+    route => route.fulfill({json: {metadata: {resourceVersion: '0'}, items}}));
+  await page.route(url => url.pathname === '/keelson/v1/node-usage', route => route.fulfill({json: {samples: []}}));
+  await page.goto('/ui/?problems=all');
+  await expect(page.getByRole('link', {name: 'Node a is lost'})).toContainText('No response.');
+  await expect(page.getByRole('link', {name: 'Node b is fenced'})).toContainText(/not renewed. No response/);
+});
+
+test('a pod shows that no node enforces the fencing that it requests', async ({page, namespace, apply}) => {
+  await apply({...pendingPod, metadata: {name: 'stuck', annotations: {'keelson.dev/fencing': 'true'}}});
+  await page.goto(`/ui/r/core/pods/stuck?namespace=${namespace}`);
+  await expect(page.getByText('Requested, but not enforced')).toBeVisible();
+});
+
 test('a viewer sees the problems of their namespace as text, and no errors', async ({viewer, apply, kubectl}) => {
   await apply({...pendingPod, spec: {...pendingPod.spec, schedulerName: 'none'}});
   await expect(viewer.getByRole('heading', {name: /^Everything in .* is healthy$/})).toBeVisible();

@@ -101,5 +101,8 @@ function summaryOf({findings, nodes, workloads, namespace}: Sources): string[] {
   if (pods) {
     parts.push(`${count(pods.total, 'pod')}${namespace && ` in ${namespace}`}`);
   }
+  if (findings.data?.failover) {
+    parts.push(`failover: ${findings.data.failover}`);
+  }
   return parts;
 }

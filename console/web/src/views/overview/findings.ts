@@ -23,6 +23,7 @@ export interface Findings {
   /** The id of the member that serves this page. */
   self: string;
   quorum: boolean;
+  failover?: 'fast' | 'kubernetes' | 'mixed';
   members: Member[];
   certificates: {owner: string; name: string; expires: string; daysLeft: number}[];
   alarms: {member: string; type: string}[];

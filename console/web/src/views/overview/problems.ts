@@ -19,6 +19,7 @@ export interface Problem {
 /** More nodes with the same complaint are one problem. */
 const NODES_NAMED_MAX = 3;
 
+const NODE_STATES = new Map([['NotReady', 'not ready'], ['MachineLost', 'lost'], ['Fenced', 'fenced']]);
 const POD_PHRASES = new Map([
   ['Unschedulable', 'is pending'], ['Pending', 'is pending'], ['CrashLoopBackOff', 'keeps crashing'],
   ['ErrImagePull', 'cannot pull its image'], ['ImagePullBackOff', 'cannot pull its image'],
@@ -48,7 +49,7 @@ export function nodeProblems(nodes: Node[]): Problem[] {
     }
   }
   return [...byReason].flatMap(([reason, affected]): Problem[] => {
-    const state = reason === 'NotReady' ? 'not ready' : 'short of resources';
+    const state = NODE_STATES.get(reason) ?? 'short of resources';
     if (affected.length <= NODES_NAMED_MAX) {
       return affected.map(({name, message}) => ({
         tone: 'warn', title: `Node ${name} is ${state}`, reason, detail: message,

@@ -43,13 +43,16 @@ export function Details({kind, object}: ObjectTabProps): JSX.Element {
 }
 
 function podFacts(object: KubeObject): Fact[] {
-  const {metadata: {namespace}, spec = {}, status} = object as Pod;
+  const {metadata: {namespace, annotations}, spec = {}, status} = object as Pod;
   const account = spec.serviceAccountName;
+  const isEnforced = status?.conditions?.find(({type}) => type === 'keelson.dev/FencingEnforced')?.status === 'True';
   return [
     ['Service account', account && <a href={objectLink(core('serviceaccounts'), namespace, account)}>{account}</a>],
     ['QoS class', status?.qosClass],
     ['Priority class', spec.priorityClassName],
     ['Restart policy', spec.restartPolicy],
+    ['Fencing', annotations?.['keelson.dev/fencing'] === 'true'
+      && (isEnforced ? 'Enforced by its node' : 'Requested, but not enforced')],
     ['Node selector', pairs(spec.nodeSelector).join(', ')],
     ['Volumes', spec.volumes?.map(volume =>
       <div key={volume.name}>{volume.name}: <VolumeSource volume={volume} namespace={namespace} /></div>)],
