@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,13 @@ abstract class ExampleCases {
             .map(copy::resolve).toList(), this::play);
   }
 
+  /** Runs alone, because it kills a node. */
+  @Test
+  void the_failover_example_prints_what_its_page_shows(@TempDir Path copy) throws IOException {
+    nodes.succeeds("cp -r examples/failover " + copy);
+    play(copy.resolve("failover"));
+  }
+
   private void play(Path example) throws IOException {
     boolean builds = example.endsWith("build");
     assumeTrue(!builds || nodes.run("type -P buildah").exit() == 0, "buildah is not installed");
@@ -49,6 +57,9 @@ abstract class ExampleCases {
         assertRegistryKeepsImagesUntilWiped(shell);
       }
     } finally {
+      if (example.endsWith("failover")) {
+        nodes.run("./dev up"); // after a failure, the pods of the dead node would block the namespace's deletion
+      }
       nodes.run("kubectl delete namespace " + namespace);
       if (builds) {
         nodes.run(shell + "keelson addons disable registry --wipe");
@@ -74,6 +85,7 @@ abstract class ExampleCases {
     return """
         export PATH=$PWD/dist/target/keelson/bin:$PATH KEELSON_RUN=$(realpath $KEELSON_RUN) KEELSON_JAVA_HOME=%s
         export KUBECONFIG=%s/config CONTAINERS_STORAGE_CONF=%s CONTAINERS_CONF=%s NO_PROXY='*' no_proxy='*'
+        sudo() { "$@"; }
         cd %2$s || exit
         """.formatted(System.getProperty("java.home"), example, storage, containers);
   }
