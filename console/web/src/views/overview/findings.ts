@@ -5,7 +5,7 @@ import {useOptionalRoute} from './optionalRoute';
 export interface Member {
   name: string;
   id: string;
-  role: 'leader' | 'follower' | 'learner';
+  role: 'leader' | 'follower' | 'learner' | 'witness';
   state: 'healthy' | 'unreachable' | 'no quorum' | 'lagging' | 'starting';
   address: string;
   term: number | null;

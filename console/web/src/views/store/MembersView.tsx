@@ -7,6 +7,7 @@ import {call} from './api';
 
 /** Members of older releases leave fields out. */
 interface Report {
+  witness?: boolean;
   leader?: string;
   term?: number;
   revision?: number;
@@ -54,7 +55,8 @@ function MemberCard({member, leader, isSelf}: {member: Member; leader?: string; 
   const {id, name, learner, clientURLs, report = {}, error} = member;
   const {term, revision, appliedIndex, dbSizeBytes, quotaBytes} = report;
   const role = error ? <Badge tone="bad">Unreachable</Badge>
-    : id === leader ? <Badge tone="good">Leader</Badge> : <Badge>{learner ? 'Learner' : 'Follower'}</Badge>;
+    : id === leader ? <Badge tone="good">Leader</Badge>
+    : <Badge>{learner ? 'Learner' : report.witness ? 'Witness' : 'Follower'}</Badge>;
   const quota = quotaBytes && quotaBytes < Number.MAX_SAFE_INTEGER ? ` of ${bytes(quotaBytes)}` : '';
   return <Card title={name || 'Not started'} actions={<>{isSelf && <Badge tone="info">This member</Badge>}{role}</>}>
     <Facts entries={[

@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.program;
 import dev.keelson.api.etcd.Supervisor;
 import dev.keelson.api.etcd.config.LogSettings;
 import dev.keelson.api.etcd.member.DirectoryException;
-import dev.keelson.base.Causes;
 import dev.keelson.base.HostName;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
@@ -90,9 +89,7 @@ final class ApiProgram {
       new Supervisor(System.getenv()).ready();
     } catch (IOException | DirectoryException refused) {
       closeQuietly();
-      var sentence = Causes.of(refused);
-      LOG.error("{}", sentence.contains("does not have that address")
-          ? sentence + "; if this machine's address has changed, run \"keelson rejoin\"" : sentence);
+      LOG.error("{}", Ending.ofFailedStart(refused).sentence());
       return 1;
     } catch (UserError refused) {
       closeQuietly();
@@ -120,7 +117,7 @@ final class ApiProgram {
   private void closeQuietly() {
     hasEnded = true;
     Logs.errorsOnly();
-    var _ = close();
+    var _ = close(parts);
   }
 
   /** Reads the keys, and writes the certificates and kubeconfigs that are due. */
@@ -175,13 +172,13 @@ final class ApiProgram {
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }
-    if (!hasEnded && close()) {
+    if (!hasEnded && close(parts)) {
       LOG.info("closed");
     }
   }
 
   /** Whether everything was closed in time. */
-  private boolean close() {
+  static boolean close(Closer parts) {
     try {
       return Thread.ofPlatform().name("close").daemon().start(parts::close).join(STOP_MAX);
     } catch (InterruptedException hurried) {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.base.Causes;
 import java.nio.file.Path;
 
 /**
@@ -9,6 +10,13 @@ import java.nio.file.Path;
  * @param removed whether the cluster has removed its member, which is not a failure
  */
 record Ending(String sentence, boolean removed) {
+  /** Of a file or port that cannot be used. */
+  static Ending ofFailedStart(Exception refused) {
+    var sentence = Causes.of(refused);
+    return new Ending(sentence.contains("does not have that address")
+        ? sentence + "; if this machine's address has changed, run \"keelson rejoin\"" : sentence, false);
+  }
+
   /** Of what a member reports. */
   static Ending of(String what, Throwable cause, Path dataDirectory) {
     return RunningMember.isRemoval(cause)

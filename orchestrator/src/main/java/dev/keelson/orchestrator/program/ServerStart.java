@@ -17,6 +17,7 @@ import dev.keelson.orchestrator.operations.shared.AccessFiles;
 import dev.keelson.orchestrator.operations.shared.KeyCheck;
 import dev.keelson.orchestrator.operations.shared.KeyHandover;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
+import dev.keelson.orchestrator.operations.shared.Witnesses;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
@@ -86,8 +87,8 @@ final class ServerStart {
         peerKeys.areUsedBy(settings), options.replacesKeys());
   }
 
-  /** Returns when the member has a leader, and this server's keys and flags are the cluster's. */
-  Started openStore(Closer closing) throws IOException, DirectoryException, InterruptedException {
+  /** Returns when the member has a leader, and this server's keys are the cluster's. */
+  private Started openMember(Closer closing) throws IOException, DirectoryException, InterruptedException {
     settings.notices().forEach(LOG::warn);
     new StoreExposure(settings).warnings(options.insecureClientUrls()).forEach(LOG::warn);
     FileRepair.run(settings.member().dataDirectory(), certDir);
@@ -95,6 +96,29 @@ final class ServerStart {
     var started = startMember(closing);
     retry(started, "compare this server's keys with the cluster's", () -> checkKeys(started));
     keyCheck.remember();
+    return started;
+  }
+
+  /** Returns when the member is a voting witness. It reads no objects, so it needs no settings and no decryption. */
+  Started openWitness(Closer closing) throws IOException, DirectoryException, InterruptedException {
+    var started = openMember(closing);
+    var members = new StoreMembers(started.member().members());
+    members.local().avoidLeadership();
+    if (join.awaitsPromotion()) {
+      retry(started, "register as the witness",
+          () -> new Witnesses(started.store()).register(members.local().selfId(), members::list));
+      retry(started, "become a voting member", members::promoteSelf);
+      join.promoted();
+    }
+    requireRole(started, true);
+    followKeys(started);
+    return started;
+  }
+
+  /** Returns when the member has a leader, and this server's keys and flags are the cluster's. */
+  Started openStore(Closer closing) throws IOException, DirectoryException, InterruptedException {
+    var started = openMember(closing);
+    requireRole(started, false);
     retry(started, "set up encryption", () -> started.encryption().open(options.replacesKeys()));
     retry(started, "read the cluster's settings",
         () -> options.shared().inherit(started.store(), options.replacesSettings()));
@@ -177,18 +201,28 @@ final class ServerStart {
     var host = new JoinRoutes.Host(api.advertisedUrl(), keyCheck, keys, options.shared(), api.names.given(),
         settings.features().learnersMax());
     closing.add(new AccessFiles(started.store(), settings.member().name(), options.shared().accessFiles(),
-        () -> members.list().stream().map(member -> member.name()).toList()).start());
+        () -> new Witnesses(started.store()).servers(members.list()).stream().map(member -> member.name()).toList())
+        .start());
     closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
     closing.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
+    followKeys(started);
+    started.encryption().serve(server.routes(), started.handover());
+    started.member().reports().extend(started.encryption()::report);
+    closing.add(started.handover().start());
+    labelOwnNode(server, closing);
+  }
+
+  private void followKeys(Started started) {
     started.handover().onChange(() -> {
       peerKeys.ensure(settings);
       keyCheck.remember();
       keyCheck.againstStore(started.store());
     });
-    started.encryption().serve(server.routes(), started.handover());
-    started.member().reports().extend(started.encryption()::report);
-    closing.add(started.handover().start());
-    labelOwnNode(server, closing);
+  }
+
+  private static void requireRole(Started started, boolean witness) throws IOException, InterruptedException {
+    retry(started, "read this member's role",
+        () -> new Witnesses(started.store()).requireRole(started.member().members().selfId(), witness));
   }
 
   /** Behind NAT, the Node has the address at which the member listens, and not the advertised one. */

@@ -17,7 +17,7 @@ record MemberStates(LocalMembers members, MemberReports reports) {
   /** What etcd's Status and Alarm calls show to every user. A program may add other fields to a report. */
   private static final List<String> SHOWN = List.of(
       "leader", "term", "revision", "commitIndex", "appliedIndex", "dbSizeBytes", "dbSizeInUseBytes", "quotaBytes",
-      "alarms");
+      "alarms", "witness");
 
   CompletableFuture<ObjectNode> collect() {
     return members.listLocally().thenApplyAsync(all -> {

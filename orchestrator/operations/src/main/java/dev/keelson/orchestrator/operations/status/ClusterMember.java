@@ -20,6 +20,21 @@ public record ClusterMember(JsonNode entry) {
     return entry.path("learner").asBoolean();
   }
 
+  /** A server of an earlier release only passes on what the witness says of itself. */
+  public boolean isWitness() {
+    return entry.path("witness").asBoolean() || report().path("witness").asBoolean();
+  }
+
+  /** Whether it is neither a learner nor a witness. */
+  public boolean isVotingServer() {
+    return !isLearner() && !isWitness();
+  }
+
+  /** Whether it votes, and reports that its start is complete. */
+  public boolean hasStarted() {
+    return !isLearner() && report().has("version");
+  }
+
   public boolean responds() {
     return entry.has("report");
   }

@@ -53,6 +53,7 @@ public final class MemberFindings {
           + (running < needed ? "start the others." : "check their network, disks and logs."));
     }
     members.forEach(this::member);
+    WitnessFindings.add(report, members, leader);
     for (var alarm : own.path("alarms")) {
       var id = alarm.path("member").asText();
       var name = members.stream().filter(member -> member.id().equals(id)).findFirst().map(ClusterMember::name)
@@ -68,7 +69,8 @@ public final class MemberFindings {
   private void member(ClusterMember member) {
     var name = member.name();
     var row = report.list("members").addObject().put("name", name).put("id", member.id())
-        .put("role", member.isLearner() ? "learner" : leader.equals(Optional.of(member)) ? "leader" : "follower")
+        .put("role", member.isLearner() ? "learner" : leader.equals(Optional.of(member)) ? "leader"
+            : member.isWitness() ? "witness" : "follower")
         .put("address", member.address());
     member.peerUrls().forEach(row.putArray("peerURLs")::add);
     var facts = member.report();
@@ -125,7 +127,8 @@ public final class MemberFindings {
       return "lagging";
     }
     if (!member.report().has("version")) {
-      degraded(subject + "does not serve the Kubernetes API yet; if this lasts, see its log.");
+      degraded(subject + (member.isWitness() ? "is starting" : "does not serve the Kubernetes API yet")
+          + "; if this lasts, see its log.");
       return "starting";
     }
     return "healthy";

@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.operations.shared.Witnesses;
 import dev.keelson.orchestrator.registry.StoredPresence;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.status.Refusals;
@@ -34,20 +35,24 @@ public final class MemberRoutes {
 
   private final RunningMember member;
   private final ServerFacts facts;
+  private final Witnesses witnesses;
   private final Probe<Boolean> quorum;
   private final Map<Long, Probe<ObjectNode>> probes = new ConcurrentHashMap<>();
 
   private MemberRoutes(RunningMember member, ServerFacts facts) {
     this.member = member;
     this.facts = facts;
+    this.witnesses = new Witnesses(new LocalStore(member.kv(), facts.clock()));
     this.quorum = new Probe<>(facts.clock());
   }
 
-  public static void addTo(ProgramRoutes routes, RunningMember member, ServerFacts facts) {
+  /** Close the result when the server stops. */
+  public static AutoCloseable addTo(ProgramRoutes routes, RunningMember member, ServerFacts facts) {
     var added = new MemberRoutes(member, facts);
     member.reports().extend(facts::addTo);
     routes.add("GET", STATUS, call -> reply(call, call.query().flag("findings") ? added.findings() : added.status()))
         .add("DELETE", MEMBERS, added::remove).add("DELETE", ADDRESSES, added::withdraw);
+    return added.witnesses.follow();
   }
 
   private ObjectNode status() {
@@ -70,6 +75,7 @@ public final class MemberRoutes {
         .toList()));
     var report = new Report(facts.clock().instant());
     MemberFindings.add(report, view);
+    new FailoverFindings().check(report, view);
     new BackupFindings().check(report, view);
     return report.document().put("self", view.self()).put("quorum", view.hasQuorum()).without("nodes");
   }
@@ -85,7 +91,7 @@ public final class MemberRoutes {
 
   private ObjectNode entry(LocalMember other) {
     var entry = JsonNodeFactory.instance.objectNode().put("id", Long.toHexString(other.id()))
-        .put("name", other.name()).put("learner", other.learner());
+        .put("name", other.name()).put("learner", other.learner()).put("witness", witnesses.isKnown(other.id()));
     other.peerUrls().forEach(entry.putArray("peerURLs")::add);
     try {
       var report = other.id() == member.members().selfId()
@@ -113,6 +119,9 @@ public final class MemberRoutes {
       if (members.stream().anyMatch(each -> each.id() == id)) {
         if (members.stream().noneMatch(each -> each.id() != id && !each.learner())) {
           throw Refusals.badRequest("the last voting member cannot be removed");
+        }
+        if (witnesses.servers(members).stream().noneMatch(each -> each.id() != id && !each.learner())) {
+          throw Refusals.badRequest("the last server cannot be removed, because a witness serves no API");
         }
         member.members().remove(id).join();
       }

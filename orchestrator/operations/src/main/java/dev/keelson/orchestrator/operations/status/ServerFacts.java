@@ -26,7 +26,7 @@ public record ServerFacts(
     return "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
   }
 
-  void addTo(ObjectNode report) {
+  public void addTo(ObjectNode report) {
     report.put("version", Product.version()).put("address", address).put("port", port)
         .put("time", clock.instant().toString());
     var certificates = report.putArray("certificates");
