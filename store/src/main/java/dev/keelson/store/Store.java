@@ -21,6 +21,7 @@ import dev.keelson.store.v2.Namespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,11 @@ public final class Store implements Applier, AutoCloseable {
   /** Bytes on disk and in memory tables; never 0. */
   public long sizeBytes() {
     return Math.max(1, reading(image -> image.live().engine().sizeBytes()));
+  }
+
+  /** The damage that a read or write has found in the files of the present state. */
+  public Optional<String> damage() {
+    return reading(image -> image.live().engine().damage());
   }
 
   /** An estimate of the part of {@link #sizeBytes} that is not waiting to be freed. */

@@ -4,6 +4,7 @@ import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.FileSync;
 import dev.keelson.raft.proposal.EntryCodec;
 import dev.keelson.store.command.LogPosition;
+import dev.keelson.store.model.DamagedData;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -136,7 +137,7 @@ public final class LogFiles {
     AtomicInteger entryBytesMax = new AtomicInteger();
     List<SegmentFile> segments = SegmentFile.in(directory);
     if (!segments.isEmpty() && segments.getFirst().first() > durable.index() + 1) {
-      throw new IOException("the log in %s begins with entry %d, but the state ends with entry %d: restore the state"
+      throw new DamagedData("the log in %s begins with entry %d, but the state ends with entry %d: restore the state"
           .formatted(directory, segments.getFirst().first(), durable.index()) + REMEDY);
     }
     long next = segments.isEmpty() ? 0 : segments.getFirst().first();
@@ -174,7 +175,7 @@ public final class LogFiles {
     }
     String text = Files.readString(file, StandardCharsets.ISO_8859_1);
     if (!text.contains("term=") || !text.contains("votedFor=") || !text.endsWith("\n")) {
-      throw new IOException("the file " + file + " is empty or cut short: restore it" + REMEDY);
+      throw new DamagedData("the file " + file + " is empty or cut short: restore it" + REMEDY);
     }
   }
 
@@ -252,7 +253,7 @@ public final class LogFiles {
   private static void passOver(List<SegmentFile> segments, SegmentFile next, long missing, LogPosition durable)
       throws IOException {
     if (next.first() > durable.index() + 1) {
-      throw new IOException("entries %d to %d of the log are missing before %s: restore the missing file"
+      throw new DamagedData("entries %d to %d of the log are missing before %s: restore the missing file"
           .formatted(missing, next.first() - 1, next.path()) + REMEDY);
     }
     LOG.warn("log entries {} to {} are missing; removing the older log files, which the store has already applied",
@@ -269,7 +270,7 @@ public final class LogFiles {
       List<SegmentFile> segments, SegmentFile damaged, long offset, long index, LogPosition durable)
       throws IOException {
     if (damaged.grows() || damaged.last().getAsLong() > durable.index()) {
-      throw new IOException("%s is damaged at byte %d, where entry %d of the log begins: restore an undamaged copy"
+      throw new DamagedData("%s is damaged at byte %d, where entry %d of the log begins: restore an undamaged copy"
           .formatted(damaged.path(), offset, index) + REMEDY);
     }
     LOG.warn("{} is damaged at byte {}; removing it and the older log files, which the store has already applied",

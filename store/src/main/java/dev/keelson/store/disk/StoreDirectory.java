@@ -2,6 +2,7 @@ package dev.keelson.store.disk;
 
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.FileSync;
+import dev.keelson.store.model.DamagedData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ public final class StoreDirectory {
     List<Path> states = states(directory);
     if (!Files.exists(pointer)) {
       if (!allEmpty(states)) {
-        throw new IOException("the store in " + directory + " is missing the file '" + POINTER
+        throw new DamagedData("the store in " + directory + " is missing the file '" + POINTER
             + "', which names one of " + states + " as the current state: write that name into the file, or remove the"
             + " directory to start empty");
       }
@@ -44,14 +45,14 @@ public final class StoreDirectory {
     }
     if (STATE_PREFIX.startsWith(Files.readString(pointer).trim())) { // empty, zeroed or cut short
       if (states.size() != 1) {
-        throw new IOException("the file " + pointer + " is damaged. It names one of " + states + " as the current"
+        throw new DamagedData("the file " + pointer + " is damaged. It names one of " + states + " as the current"
             + " state: write that name into the file, or replace this member");
       }
       point(directory, states.getFirst().getFileName().toString());
     }
     var home = new StoreDirectory(directory, directory.resolve(Files.readString(pointer).strip()));
     if (!Files.isDirectory(home.live)) {
-      throw new IOException("the store in " + directory + " is missing its state directory " + home.live
+      throw new DamagedData("the store in " + directory + " is missing its state directory " + home.live
           + ": restore it, or remove the store's directory to start empty");
     }
     for (Path state : states) {

@@ -1,9 +1,11 @@
 package dev.keelson.store.engine;
 
+import dev.keelson.store.model.DamagedData;
 import dev.keelson.store.model.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompactRangeOptions;
@@ -39,6 +41,7 @@ public final class Engine {
   private final Reading applying;
   private final ReferenceCount references = new ReferenceCount();
   private Runnable afterwards = () -> {};
+  private volatile @Nullable String damage;
 
   private Engine(Path directory, Tuning tuning, RocksDB db) {
     this.directory = directory;
@@ -59,7 +62,7 @@ public final class Engine {
       return new Engine(directory, tuning, RocksDB.open(tuning.options(), directory.toString()));
     } catch (RocksDBException e) {
       tuning.close();
-      throw new IOException("cannot open the store in " + directory + ": " + withRemedy(e), e);
+      throw new IOException("cannot open the store in " + directory + ": " + withRemedy(e), Corruption.classify(e));
     }
   }
 
@@ -141,7 +144,7 @@ public final class Engine {
     try (var options = new FlushOptions().setWaitForFlush(true)) {
       db.flush(options);
     } catch (RocksDBException e) {
-      throw new IOException("cannot flush the store in " + directory + ": " + e.getMessage(), e);
+      throw new IOException("cannot flush the store in " + directory + ": " + e.getMessage(), noted(e));
     }
   }
 
@@ -160,7 +163,7 @@ public final class Engine {
       db.compactRange(null, null, null, rewriteOptions);
     } catch (RocksDBException e) {
       if (!rewriteOptions.canceled()) {
-        throw new IOException("cannot compact the store in " + directory + ": " + e.getMessage(), e);
+        throw new IOException("cannot compact the store in " + directory + ": " + e.getMessage(), noted(e));
       }
     }
   }
@@ -209,7 +212,20 @@ public final class Engine {
   }
 
   StoreFailure failure(String doing, RocksDBException cause) {
-    return new StoreFailure("cannot " + doing + " the store in " + directory + ": " + cause.getMessage(), cause);
+    return new StoreFailure("cannot " + doing + " the store in " + directory + ": " + cause.getMessage(), noted(cause));
+  }
+
+  /** The damage that an operation has found since the database was opened. */
+  public Optional<String> damage() {
+    return Optional.ofNullable(damage);
+  }
+
+  private Exception noted(RocksDBException failure) {
+    var classified = Corruption.classify(failure);
+    if (classified instanceof DamagedData) {
+      damage = classified.getMessage();
+    }
+    return classified;
   }
 
   private long property(String name) {

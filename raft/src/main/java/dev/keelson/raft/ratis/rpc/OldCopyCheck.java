@@ -1,6 +1,7 @@
 package dev.keelson.raft.ratis.rpc;
 
 import dev.keelson.raft.FaultHandler;
+import dev.keelson.store.model.DamagedData;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -28,7 +29,7 @@ public final class OldCopyCheck {
     long had = Math.max(last, 0); // 0 also stands for a member of which nothing is known
     for (CommitInfoProto known : heartbeat.getCommitInfosList()) {
       if (known.getCommitIndex() > had && MemberIds.of(RaftPeerId.valueOf(known.getServer().getId())) == selfId) {
-        faults.fault("this member has lost some of its data", new IllegalStateException(
+        faults.fault("this member has lost some of its data", new DamagedData(
             "its log ends with entry %d, but it had committed entry %d according to the leader: its data"
                 .formatted(last, known.getCommitIndex())
                 + " directory is an old copy, or its disk lost synced writes. Remove the member"
