@@ -23,18 +23,28 @@ public final class PageClient extends SimpleChannelInboundHandler<ByteBuf> {
   /** Far more than a list of members. */
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
-  private final String path;
+  private final String request;
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private final CompletableFuture<String> response = new CompletableFuture<>();
 
-  private PageClient(String path) {
-    this.path = path;
+  private PageClient(String request) {
+    this.request = request;
   }
 
   /** The whole response, with status line and headers. Blocks. */
   public static String get(String peerUrl, String path, Optional<PeerTls> tls, Duration timeout) throws IOException {
+    return send(peerUrl, "GET " + path, tls, timeout);
+  }
+
+  /** The same for a request that may change something. It has no body. */
+  public static String post(String peerUrl, String path, Optional<PeerTls> tls, Duration timeout) throws IOException {
+    return send(peerUrl, "POST " + path, tls, timeout);
+  }
+
+  private static String send(String peerUrl, String request, Optional<PeerTls> tls, Duration timeout)
+      throws IOException {
     PeerUrl url = PeerUrl.parse(peerUrl).orElseThrow(() -> new IOException("the URL is malformed"));
-    var client = new PageClient(path);
+    var client = new PageClient(request);
     try (NettyLoop loop = NettyLoop.start("peer-page", client.response::completeExceptionally)) {
       ChannelFuture _ = new Dialer(loop, 0, tls).connect(url, pipeline -> pipeline.addLast(client))
           .addListener(connecting -> {
@@ -56,7 +66,7 @@ public final class PageClient extends SimpleChannelInboundHandler<ByteBuf> {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     ChannelFuture _ = context.writeAndFlush(
-        Unpooled.copiedBuffer("GET " + path + " HTTP/1.0\r\n\r\n", StandardCharsets.US_ASCII));
+        Unpooled.copiedBuffer(request + " HTTP/1.0\r\n\r\n", StandardCharsets.US_ASCII));
   }
 
   @Override

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReports {
   private static final String PAGE = "/keelson/status";
   private static final String NEWEST_FORMAT = "newestFormat";
+  private static final String DAMAGE = "damage";
   /** Less than the 5 s that etcdctl waits. */
   private static final Duration FORMAT_ANSWER_MAX = Duration.ofSeconds(4);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,6 +38,7 @@ public final class MemberReports {
   private final Optional<PeerTls> tls;
   private volatile @Nullable Source source;
   private final List<Consumer<ObjectNode>> extensions = new CopyOnWriteArrayList<>();
+  private final Map<String, UnaryOperator<String>> handlers = new ConcurrentHashMap<>();
 
   private record Source(Store store, Replica replica, long quotaBytes) {}
 
@@ -52,11 +56,40 @@ public final class MemberReports {
     extensions.add(fields);
   }
 
+  /**
+   * Lets the surrounding program answer POST requests on the peer port. {@code handler} gets the path after {@code
+   * prefix}, may block, and returns JSON.
+   */
+  public void serve(String prefix, UnaryOperator<String> handler) {
+    handlers.put(prefix, handler);
+  }
+
   /** The other pages of the peer port, and that of the report. */
   public PeerPages pages(PeerPages others, Executor readers) {
-    return (method, path) -> !method.equals("GET") || !path.equals(PAGE) ? others.page(method, path)
-        : CompletableFuture.supplyAsync(() -> new PeerPages.Page(
-            "200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(own().toString())), readers);
+    return (method, path) -> {
+      for (var handler : handlers.entrySet()) {
+        if (method.equals("POST") && path.startsWith(handler.getKey())) {
+          var rest = path.substring(handler.getKey().length());
+          return CompletableFuture.supplyAsync(() -> page(handler.getValue().apply(rest)), Thread::startVirtualThread);
+        }
+      }
+      return !method.equals("GET") || !path.equals(PAGE) ? others.page(method, path)
+          : CompletableFuture.supplyAsync(() -> page(own().toString()), readers);
+    };
+  }
+
+  private static PeerPages.Page page(String json) {
+    return new PeerPages.Page("200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(json));
+  }
+
+  /** The damage that this member has found in its store. */
+  public Optional<String> damage() {
+    return Optional.ofNullable(source).flatMap(known -> known.store.damage());
+  }
+
+  /** Whether the member of that report follows a leader, and has found no damage. */
+  public static boolean isHealthy(ObjectNode report) {
+    return !report.path("leader").asText().isEmpty() && !report.has(DAMAGE);
   }
 
   /** This member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
@@ -72,6 +105,7 @@ public final class MemberReports {
         .put("dbSizeBytes", known.store.sizeBytes()).put("dbSizeInUseBytes", known.store.sizeInUseBytes())
         .put("quotaBytes", known.quotaBytes).put("format", known.store.format())
         .put("revision", known.store.revision());
+    damage().ifPresent(cause -> report.put(DAMAGE, cause));
     var matched = report.putObject("matchIndexes");
     var alarms = report.putArray("alarms");
     try (var view = known.store.view()) {

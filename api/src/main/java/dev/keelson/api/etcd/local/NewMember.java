@@ -62,9 +62,13 @@ public final class NewMember implements AutoCloseable {
 
   /** Makes it the directory of one of {@code members}, which the cluster has just added. */
   public void join(long clusterId, long memberId, List<LocalMember> members) throws DirectoryException {
-    directory.remember(new Identity(clusterId, memberId, members.stream().map(member ->
+    directory.remember(identity(clusterId, memberId, members));
+  }
+
+  static Identity identity(long clusterId, long memberId, List<LocalMember> members) {
+    return new Identity(clusterId, memberId, members.stream().map(member ->
         new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner())).toList(),
-        true));
+        true);
   }
 
   @Override

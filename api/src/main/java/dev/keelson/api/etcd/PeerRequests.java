@@ -1,0 +1,21 @@
+package dev.keelson.api.etcd;
+
+import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.etcd.local.MemberReports;
+import dev.keelson.raft.wire.PageClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Calls what other members {@linkplain MemberReports#serve serve}, with the certificate of one that need not run. */
+public record PeerRequests(Settings settings) {
+  /** The body of the response; empty if that member does not serve the path. Blocks. */
+  public Optional<String> post(String peerUrl, String path, Duration timeout) throws IOException {
+    var response = PageClient.post(peerUrl, path, SecurePorts.open(settings).peers().map(tls -> tls), timeout)
+        .split("\r\n\r\n", 2);
+    if (response.length < 2) {
+      throw new IOException("the connection was closed");
+    }
+    return Optional.of(response[1]).filter(_ -> response[0].startsWith("HTTP/1.1 200 "));
+  }
+}
