@@ -104,7 +104,7 @@ public final class MemberReports {
         .put("commitIndex", raft.commitIndex()).put("appliedIndex", raft.appliedIndex())
         .put("dbSizeBytes", known.store.sizeBytes()).put("dbSizeInUseBytes", known.store.sizeInUseBytes())
         .put("quotaBytes", known.quotaBytes).put("format", known.store.format())
-        .put("revision", known.store.revision());
+        .put("revision", known.store.revision()).put("steppedAside", known.replica.isAside());
     damage().ifPresent(cause -> report.put(DAMAGE, cause));
     var matched = report.putObject("matchIndexes");
     var alarms = report.putArray("alarms");
