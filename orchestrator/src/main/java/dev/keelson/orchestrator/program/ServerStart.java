@@ -7,10 +7,12 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.HostName;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.operations.encryption.ServerEncryption;
 import dev.keelson.orchestrator.operations.join.JoinRoutes;
 import dev.keelson.orchestrator.operations.join.ServerJoin;
+import dev.keelson.orchestrator.operations.join.ServerRepair;
 import dev.keelson.orchestrator.operations.join.TokenRegistration;
 import dev.keelson.orchestrator.operations.restore.RestoredCluster;
 import dev.keelson.orchestrator.operations.shared.AccessFiles;
@@ -18,6 +20,7 @@ import dev.keelson.orchestrator.operations.shared.KeyCheck;
 import dev.keelson.orchestrator.operations.shared.KeyHandover;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
 import dev.keelson.orchestrator.operations.shared.Witnesses;
+import dev.keelson.orchestrator.operations.status.ServerEvents;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
@@ -56,12 +59,13 @@ final class ServerStart {
   private final Path certDir;
   private final PeerKeys peerKeys;
   private final ServerJoin join;
+  private final ServerRepair repair;
   private final KeyCheck keyCheck;
   private final AtomicBoolean awaitsPromotion = new AtomicBoolean();
 
   /** The flags of the command, other than the member's. */
   record Options(ApiFlags api, SharedSettings shared, Optional<JoinTicket> ticket, boolean insecureClientUrls,
-      boolean replacesKeys, boolean replacesSettings) {}
+      boolean replacesKeys, boolean replacesSettings, boolean autoRepair) {}
 
   /**
    * A member with a leader.
@@ -83,6 +87,7 @@ final class ServerStart {
     this.certDir = certDir;
     this.peerKeys = PeerKeys.in(certDir);
     this.join = new ServerJoin(options.ticket(), settings, certDir, SystemTime.CLOCK);
+    this.repair = new ServerRepair(settings, options.autoRepair(), SystemTime.CLOCK);
     this.keyCheck = new KeyCheck(certDir, options.api().keys(), settings.member().dataDirectory().resolve("member"),
         peerKeys.areUsedBy(settings), options.replacesKeys());
   }
@@ -141,11 +146,15 @@ final class ServerStart {
       peerKeys.ensure(settings);
       closing.add(renewal.start());
       var ended = new CompletableFuture<Ending>();
-      var member = closing.add(RunningMember.start(settings, StoreExposure.reservation(options.insecureClientUrls()),
-          (what, cause) -> ended.complete(Ending.of(what, cause, settings.member().dataDirectory()))));
+      var member = closing.add(repair.start(() -> RunningMember.start(
+          settings, StoreExposure.reservation(options.insecureClientUrls()), (what, cause) -> {
+            repair.noteFailure(cause);
+            ended.complete(Ending.of(what, cause, settings.member().dataDirectory()));
+          })));
       // A member that stops before it is ready reports why, unless the process is exiting anyway.
       awaitLeader(CompletableFuture.anyOf(member.ready().exceptionallyCompose(_ -> ended.thenAccept(_ -> {})), ended));
       if (!ended.isDone()) {
+        closing.add(repair.watch(member, sentence -> ended.complete(new Ending(sentence, false))));
         var store = new LocalStore(member.kv(), SystemTime.CLOCK, () -> !awaitsPromotion.get());
         var encryption = closing.add(new ServerEncryption(options.api().encryption, certDir, store,
             () -> LocalStore.done(member.format().require(ClusterFormat.THIRD)), SystemTime.CLOCK));
@@ -153,7 +162,9 @@ final class ServerStart {
             member, store, KeyHandover.of(store, certDir, new StoreMembers(member.members())), encryption, ended);
       }
       member.close();
-      if (!ended.join().removed() || !join.startOver()) {
+      boolean joinsAgain = repair.replaceIfDamaged(ended.join().sentence())
+          || (ended.join().removed() && !repair.keepsCopies() && join.startOver());
+      if (!joinsAgain) {
         throw new UserError(ended.join().sentence());
       }
     }
@@ -181,7 +192,7 @@ final class ServerStart {
       started.handover().catchUp();
       keyCheck.againstStore(started.store());
     } catch (Refusal refused) {
-      if (!refused.text().endsWith("database space exceeded")) {
+      if (!refused.isStoreFull()) {
         throw refused;
       }
       LOG.warn("Failed to record the fingerprints of this server's keys: {}", refused.text());
@@ -204,6 +215,9 @@ final class ServerStart {
         () -> new Witnesses(started.store()).servers(members.list()).stream().map(member -> member.name()).toList())
         .start());
     closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
+    var events = closing.add(ServerEvents.start(server, settings.member().name(), SystemTime.CLOCK));
+    repair.serve(started.member(), started.store(),
+        (reason, message) -> events.record(settings.member().name(), EventType.WARNING, reason, message));
     closing.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
     followKeys(started);
     started.encryption().serve(server.routes(), started.handover());

@@ -9,7 +9,8 @@ import picocli.CommandLine.ParseResult;
 /** The flags of {@code keelson server} that a witness honours: those of its member and its files. */
 public final class WitnessFlags {
   private static final Set<String> OWN = Set.of(
-      "witness", "join", "config", "cert-dir", "advertise-address", "write-kubeconfig", "insecure-client-urls");
+      "witness", "join", "config", "cert-dir", "advertise-address", "write-kubeconfig", "insecure-client-urls",
+      "auto-repair");
 
   private WitnessFlags() {}
 

@@ -3,6 +3,7 @@
  *
  * <p>Enter at {@link dev.keelson.orchestrator.operations.join.ServerJoin}, which runs on the starting thread, and at
  * {@link dev.keelson.orchestrator.operations.join.JoinRoutes}, which runs on the threads of requests.
+ * {@link dev.keelson.orchestrator.operations.join.ServerRepair} lets a server with damaged data join again.
  *
  * <p>Must not know: how the member and the API server are started.
  */

@@ -77,6 +77,7 @@ public final class MemberRoutes {
     MemberFindings.add(report, view);
     new FailoverFindings().check(report, view);
     new BackupFindings().check(report, view);
+    new RepairFindings().check(report, view);
     return report.document().put("self", view.self()).put("quorum", view.hasQuorum()).without("nodes");
   }
 

@@ -1,0 +1,131 @@
+package dev.keelson.orchestrator.operations.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
+
+import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.api.etcd.local.LocalMember;
+import dev.keelson.api.etcd.local.MemberReports;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.join.RepairPlan.Repair;
+import dev.keelson.orchestrator.operations.shared.Records;
+import dev.keelson.orchestrator.operations.shared.StoredRecord;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.storage.local.StoreMembers;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * The cluster's side of a repair: replaces a damaged member with a learner, by a {@link RepairPlan}. Requests come
+ * through the peer port, so they need a member's certificate and no token. They can be repeated at any server. Any
+ * thread.
+ */
+final class RepairAdmission {
+  static final String PATH = "/keelson/repair/";
+  /** Changes nothing. */
+  static final String CHECK = "check";
+  static final String REPLACE = "replace";
+
+  /** With the ids of the cluster and of the member. */
+  private static final Pattern REQUEST =
+      Pattern.compile("(" + CHECK + "|" + REPLACE + ")/(\\p{XDigit}{1,16})/(\\p{XDigit}{1,16})");
+  private static final Duration REPORT_MAX = Duration.ofSeconds(3);
+
+  private final StoreMembers members;
+  private final MemberReports reports;
+  private final StoredRecord<History> history;
+  private final int learnersMax;
+  private final BiConsumer<String, String> events;
+  private final InstantSource clock;
+  private final Semaphore idle = new Semaphore(1);
+
+  record History(List<Repair> repairs) {}
+
+  /** @param events takes the reason and the message of a warning */
+  RepairAdmission(RunningMember member, ObjectStore store, int learnersMax, BiConsumer<String, String> events,
+      InstantSource clock) {
+    this.members = new StoreMembers(member.members());
+    this.reports = member.reports();
+    this.history = new StoredRecord<>(store, "repairs", History.class);
+    this.learnersMax = learnersMax;
+    this.events = events;
+    this.clock = clock;
+  }
+
+  void serve() {
+    reports.serve(PATH, request -> new String(Records.encode(answer(request)), UTF_8));
+  }
+
+  /** @param request what follows {@link #PATH} */
+  RepairAnswer answer(String request) {
+    var parts = REQUEST.matcher(request);
+    if (!parts.matches()) {
+      return RepairAnswer.refused("the request is malformed: use the same version of keelson on all servers");
+    }
+    if (Long.parseUnsignedLong(parts.group(2), 16) != members.local().clusterId()) {
+      return RepairAnswer.later("that server belongs to another cluster");
+    }
+    long id = Long.parseUnsignedLong(parts.group(3), 16);
+    if (!idle.tryAcquire()) {
+      return RepairAnswer.later("that server is handling another request for a repair");
+    }
+    try {
+      var known = history.read();
+      var plan = plan(known);
+      var answer = plan.decide(id);
+      return answer.allows() && parts.group(1).equals(REPLACE) ? replace(id, plan, known) : answer;
+    } catch (Refusal refused) {
+      return RepairAnswer.later("no healthy majority has confirmed it (" + refused.text() + ")");
+    } catch (UserError unreadable) {
+      return RepairAnswer.refused(String.valueOf(unreadable.getMessage()));
+    } finally {
+      idle.release();
+    }
+  }
+
+  private RepairPlan plan(Optional<History> known) {
+    var all = members.list();
+    return new RepairPlan(all, all.stream().filter(this::isHealthy).map(LocalMember::id).collect(toSet()),
+        known.map(History::repairs).orElse(List.of()), learnersMax, clock.instant());
+  }
+
+  private boolean isHealthy(LocalMember member) {
+    try {
+      return members.isConnected(member.id()) && MemberReports.isHealthy(
+          member.id() == members.local().selfId() ? reports.own() : reports.of(member, REPORT_MAX));
+    } catch (IOException silent) {
+      return false;
+    }
+  }
+
+  private RepairAnswer replace(long id, RepairPlan plan, Optional<History> known) {
+    if (members.isConnected(id)) {
+      return RepairAnswer.later("its member is still running");
+    }
+    var repair = plan.repairOf(id).orElseThrow();
+    // Only a majority without the stopped member can commit this write. Of concurrent repairs, only one succeeds.
+    var next = Optional.of(new History(plan.with(repair)));
+    if (history.updateIf(current -> next.filter(_ -> current.equals(known))).isEmpty()) {
+      return RepairAnswer.later("another repair has just begun");
+    }
+    if (plan.members().stream().anyMatch(member -> member.id() == id)) {
+      members.remove(id);
+      events.accept("DamagedMemberRemoved", "Removed member " + Long.toHexString(id) + " of server " + repair.name()
+          + ", which has reported damaged data; healthy members: " + String.join(", ", plan.members().stream()
+              .filter(member -> plan.healthy().contains(member.id())).map(LocalMember::name).sorted().toList()));
+    }
+    // A learner that has never started was added by an earlier request, whose response was lost.
+    long successor = members.list().stream()
+        .filter(member -> member.learner() && member.name().isEmpty() && member.peerUrls().equals(repair.peerUrls()))
+        .map(LocalMember::id).findFirst().orElseGet(
+            () -> new LearnerAdmission(members, learnersMax, clock).admit(repair.name(), repair.peerUrls(), () -> { }));
+    return new RepairAnswer(RepairAnswer.Verdict.SAFE, "", successor, members.list());
+  }
+}

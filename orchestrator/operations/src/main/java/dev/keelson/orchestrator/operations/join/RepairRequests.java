@@ -1,0 +1,74 @@
+package dev.keelson.orchestrator.operations.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.api.etcd.PeerRequests;
+import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.etcd.local.DamagedMember;
+import dev.keelson.api.etcd.member.DataDirectory;
+import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.operations.shared.Records;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/**
+ * Asks the other members for a repair, unless something on this machine prevents it. Blocks.
+ *
+ * @param enabled {@code --auto-repair}
+ */
+record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged, RepairFiles files) {
+  private static final int COPIES_MAX = 3;
+  /** Twice the space below which a member stops writing. */
+  private static final long SPARE_BYTES_MIN = 256L << 20;
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+
+  /** Sends {@link RepairAdmission#CHECK} or {@link RepairAdmission#REPLACE} to one after the other. */
+  RepairAnswer send(String verb) throws IOException, DirectoryException {
+    var peers = files.peers().orElse(damaged.initialPeers());
+    var obstacle = peers.isEmpty() ? Optional.of("it knows no other member") : obstacle();
+    if (obstacle.isPresent()) {
+      return RepairAnswer.refused(obstacle.get());
+    }
+    var identity = damaged.identity();
+    var path = "%s%s/%x/%x".formatted(RepairAdmission.PATH, verb, identity.clusterId(), identity.memberId());
+    var reasons = new ArrayList<String>();
+    for (var peer : peers) {
+      var answer = ask(peer, path);
+      if (answer.verdict() != RepairAnswer.Verdict.LATER) {
+        return answer;
+      }
+      reasons.add(peer + ": " + answer.reason());
+    }
+    return RepairAnswer.later(String.join("; ", reasons));
+  }
+
+  private Optional<String> obstacle() throws IOException {
+    if (!enabled) {
+      return Optional.of("it has --auto-repair=false");
+    }
+    if (settings.cluster().forced() || DataDirectory.unlocked(damaged.dataDirectory()).isLeavingOthers()) {
+      return Optional.of("it was started with --force-new-cluster");
+    }
+    var copies = damaged.copies();
+    if (copies.size() >= COPIES_MAX) {
+      return Optional.of("it keeps the data of " + copies.size() + " earlier repairs; check its disk, and delete "
+          + copies.getFirst());
+    }
+    long missing = SPARE_BYTES_MIN - damaged.spareBytes();
+    return missing <= 0 ? Optional.empty() : Optional.of("its disk has no room for a second store; free "
+        + Math.ceilDiv(missing, 1 << 20) + " MiB");
+  }
+
+  private RepairAnswer ask(String peer, String path) {
+    try {
+      return new PeerRequests(settings).post(peer, path, ANSWER_MAX)
+          .flatMap(body -> Records.decode(body.getBytes(UTF_8), RepairAnswer.class))
+          .orElseGet(() -> RepairAnswer.later("that member is starting, is a witness, or runs an earlier release"));
+    } catch (IOException silent) {
+      return RepairAnswer.later(Causes.ofConnection(silent));
+    }
+  }
+}

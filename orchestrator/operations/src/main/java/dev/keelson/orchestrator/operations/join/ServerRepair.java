@@ -1,0 +1,186 @@
+package dev.keelson.orchestrator.operations.join;
+
+import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.etcd.local.DamagedMember;
+import dev.keelson.api.etcd.member.DataDirectory;
+import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.join.RepairFiles.Phase;
+import dev.keelson.orchestrator.operations.join.RepairFiles.Replacement;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces this server's member with a new one if its store or log is damaged. The data stays in place until the
+ * cluster has added the new member and that is recorded on disk. A server that is killed before then asks again; one
+ * that is killed later finishes from the record. From there on it is a {@link ServerJoin}. One thread.
+ */
+public final class ServerRepair {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerRepair.class);
+
+  /** Then the server exits with the reason, and its next start tries the data again. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  /** Enough for an election. A member that may still start does not wait longer: the majority may need its vote. */
+  private static final Duration PATIENCE_BEFORE_START = Duration.ofSeconds(10);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final Settings settings;
+  private final Path dataDirectory;
+  private final DamagedMember damaged;
+  private final RepairFiles files;
+  private final RepairRequests requests;
+  private final InstantSource clock;
+
+  /** Starts the member of the data directory. */
+  @FunctionalInterface
+  public interface MemberStart {
+    RunningMember run() throws IOException, DirectoryException;
+  }
+
+  /** @param enabled {@code --auto-repair} */
+  public ServerRepair(Settings settings, boolean enabled, InstantSource clock) {
+    this.settings = settings;
+    this.dataDirectory = settings.member().dataDirectory();
+    this.damaged = new DamagedMember(dataDirectory, settings.member().logDirectory());
+    this.files = new RepairFiles(dataDirectory.resolve("member"));
+    this.requests = new RepairRequests(settings, enabled, damaged, files);
+    this.clock = clock;
+  }
+
+  /**
+   * Starts the member, or its successor.
+   *
+   * @throws UserError if it is too damaged to start and cannot be replaced
+   */
+  public RunningMember start(MemberStart start) throws IOException, DirectoryException, InterruptedException {
+    var granted = files.replacement().filter(replacement -> replacement.phase() == Phase.GRANTED);
+    if (granted.isPresent() && granted.get().clusterId() == damaged.identity().clusterId()) {
+      try (var locked = DataDirectory.open(dataDirectory)) {
+        setAside(locked, granted.get());
+      }
+    } else if (files.damage().isPresent()) {
+      var answer = replace(PATIENCE_BEFORE_START);
+      if (!answer.allows()) {
+        LOG.warn("Trying the damaged data again, because this server cannot repair itself: {}", answer.reason());
+      }
+    }
+    try {
+      return start.run();
+    } catch (IOException | RuntimeException failed) {
+      noteFailure(failed);
+      if (!DamagedMember.isDamage(failed) || !replaceIfDamaged(Causes.of(failed))) {
+        throw failed;
+      }
+      return start.run();
+    }
+  }
+
+  /** Remembers a failure of the member if it is damage. Any thread. */
+  public void noteFailure(Throwable failure) {
+    try {
+      if (DamagedMember.isDamage(failure)) {
+        files.setDamage(Causes.of(failure));
+      }
+    } catch (IOException unwritable) {
+      LOG.warn("This server cannot repair itself, because it failed to record the damage: {}", Causes.of(unwritable));
+    }
+  }
+
+  /**
+   * Replaces the stopped member; returns false if it has no known damage.
+   *
+   * @param failure why it has stopped
+   * @throws UserError with that failure, and the reason why the member cannot be replaced
+   */
+  public boolean replaceIfDamaged(String failure) throws IOException, DirectoryException, InterruptedException {
+    if (files.damage().isEmpty()) {
+      return false;
+    }
+    var answer = replace(PATIENCE);
+    if (!answer.allows()) {
+      throw new UserError(failure + ". This server cannot repair itself: " + answer.reason());
+    }
+    return true;
+  }
+
+  private RepairAnswer replace(Duration patience) throws IOException, DirectoryException, InterruptedException {
+    try (var locked = DataDirectory.open(dataDirectory)) {
+      var cause = files.damage().orElseThrow();
+      LOG.warn("This server's data is damaged: {}", cause);
+      var answer = request(patience);
+      if (answer.allows()) {
+        var replacement = new Replacement(
+            Phase.GRANTED, damaged.identity().clusterId(), answer, damaged.nextCopy(clock.instant()), cause);
+        files.setReplacement(replacement);
+        setAside(locked, replacement);
+      }
+      return answer;
+    }
+  }
+
+  private RepairAnswer request(Duration patience) throws IOException, DirectoryException, InterruptedException {
+    var end = clock.instant().plus(patience);
+    for (var reported = ""; ; Thread.sleep(PAUSE)) {
+      var answer = requests.send(RepairAdmission.REPLACE);
+      if (answer.verdict() != RepairAnswer.Verdict.LATER || clock.instant().isAfter(end)) {
+        return answer;
+      }
+      if (!answer.reason().equals(reported)) {
+        reported = answer.reason();
+        LOG.warn("Waiting to repair this server: {}", reported);
+      }
+    }
+  }
+
+  private void setAside(DataDirectory locked, Replacement replacement) throws IOException, DirectoryException {
+    var grant = replacement.grant();
+    var tlsNames = JoinedState.read(dataDirectory).map(JoinedState::tlsNames).orElse(List.of());
+    new JoinedState(settings.member().name(), settings.cluster().peerUrls(), tlsNames, false).write(dataDirectory);
+    damaged.replace(locked, replacement.copy(), grant.successor(), grant.members());
+    files.clearDamage();
+    files.setReplacement(replacement.in(Phase.SET_ASIDE));
+    LOG.warn("Moved the damaged data to {}; joining again as learner {}", files.directory().resolve(replacement.copy()),
+        Long.toHexString(grant.successor()));
+  }
+
+  /** Whether the member's directory has data that a repair has set aside, and so must not be discarded. */
+  public boolean keepsCopies() throws IOException {
+    return !damaged.copies().isEmpty();
+  }
+
+  /**
+   * Watches a member that has found a leader, until the result is closed.
+   *
+   * @param exit takes the reason when the server should restart to be repaired
+   */
+  public AutoCloseable watch(RunningMember member, Consumer<String> exit) throws IOException {
+    files.clearDamage(); // the operator may have put the files back; otherwise it is found again
+    return new DamageWatch(member, requests, exit).start();
+  }
+
+  /**
+   * For a voting member: lets other servers be repaired through this one, and announces its own repair.
+   *
+   * @param events takes the reason and the message of a warning
+   */
+  public void serve(RunningMember member, ObjectStore store, BiConsumer<String, String> events) throws IOException {
+    new RepairAdmission(member, store, settings.features().learnersMax(), events, clock).serve();
+    var done = files.replacement().filter(replacement -> replacement.phase() == Phase.SET_ASIDE);
+    if (done.isPresent()) {
+      events.accept("StoreRepaired", "Server " + settings.member().name() + " has joined again as member "
+          + Long.toHexString(done.get().grant().successor()) + ", and keeps its damaged data in "
+          + files.directory().resolve(done.get().copy()) + ": " + done.get().cause());
+      files.setReplacement(done.get().in(Phase.ANNOUNCED));
+    }
+  }
+}
