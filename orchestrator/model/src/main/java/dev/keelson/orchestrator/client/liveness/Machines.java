@@ -1,0 +1,60 @@
+package dev.keelson.orchestrator.client.liveness;
+
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The nodes that take part in fast failover, and the names on which their agents and the servers agree. */
+public final class Machines {
+  /** The reason of a dead machine's Ready condition, and of its event. */
+  public static final String LOST = "MachineLost";
+
+  /** An agent sets it to its kubelet version, so it stops counting when an older agent or a kubelet takes over. */
+  public static final String ANNOTATION = "keelson.dev/failover-agent";
+
+  /** {@code GET /reachability/NODE} makes an agent probe that node. */
+  public static final String PAGE = "reachability";
+
+  /** The default user of the servers' client certificate for agents. */
+  public static final String SERVER_USER = "kube-apiserver-kubelet-client";
+
+  private static final int PORT_MAX = 65_535;
+
+  private Machines() {}
+
+  /** The address of the node's agent; empty if the node does not take part. */
+  public static Optional<InetSocketAddress> endpoint(Node node) {
+    var version = node.annotation(ANNOTATION);
+    int port = node.status().daemonEndpoints().kubeletEndpoint().port();
+    if (version.isEmpty() || !version.equals(node.status().nodeInfo().kubeletVersion())
+        || port <= 0 || port > PORT_MAX) {
+      return Optional.empty();
+    }
+    return addresses(node).findFirst().filter(Machines::isRoutable).map(ip -> new InetSocketAddress(ip, port));
+  }
+
+  /** Whether the URL's host is the name or an address of the node. */
+  public static boolean hosts(Node node, String url) {
+    var host = Optional.ofNullable(URI.create(url).getHost()).orElse("").replace("[", "").replace("]", "");
+    return host.equals(node.name())
+        || IpSyntax.parse(host).filter(ip -> addresses(node).anyMatch(ip::equals)).isPresent();
+  }
+
+  public static boolean isServer(Node node) {
+    return node.metadata().labels().containsKey("node-role.kubernetes.io/control-plane");
+  }
+
+  private static Stream<InetAddress> addresses(Node node) {
+    return node.status().addresses().stream().filter(address -> address.type().equals("InternalIP"))
+        .flatMap(address -> IpSyntax.parse(address.address()).stream());
+  }
+
+  /** Nodes report their own addresses, which must not direct probes to the local services of another machine. */
+  private static boolean isRoutable(InetAddress ip) {
+    return !ip.isLoopbackAddress() && !ip.isAnyLocalAddress() && !ip.isLinkLocalAddress() && !ip.isMulticastAddress();
+  }
+}
