@@ -133,6 +133,22 @@ class ServerRingTest {
   }
 
   @Test
+  void a_suspected_server_is_left_without_a_failed_request() throws Exception {
+    var learned = new LearnedServers();
+    try (var api = LiveApi.start(directory); var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var spare = new HttpsTransport(configOf(api), "tester"); var _ = ServerRing.start(
+            List.of(Kubeconfig.read(kubeconfig(api, "mute", mute.getLocalPort()))), learned, "tester", PATIENT)) {
+      awaitReadiness(spare, true);
+      learned.set(List.of(spare.url()));
+      learned.suspect(url -> url.endsWith(":" + mute.getLocalPort()));
+      var patience = new Patience();
+      while (learned.preferred().isEmpty()) {
+        assertTrue(patience.lasts(), "the ring has not switched");
+      }
+    }
+  }
+
+  @Test
   void a_server_that_is_about_to_shut_down_is_kept_until_it_ends_the_connection() throws Exception {
     var learned = new LearnedServers();
     try (var api = LiveApi.start(directory); var other = LiveApi.start(directory);

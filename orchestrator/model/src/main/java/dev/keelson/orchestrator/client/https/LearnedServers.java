@@ -2,12 +2,16 @@ package dev.keelson.orchestrator.client.https;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** What all {@link ServerRing}s of a program know about its cluster's servers beyond their kubeconfigs. Any thread. */
 public final class LearnedServers {
   private volatile List<String> urls = List.of();
   private volatile Optional<String> preferred = Optional.empty();
   private final Optional<String> replacement;
+  private final List<Consumer<Predicate<String>>> rings = new CopyOnWriteArrayList<>();
 
   public LearnedServers() {
     this(Optional.empty());
@@ -29,6 +33,17 @@ public final class LearnedServers {
 
   public List<String> urls() {
     return urls;
+  }
+
+  /** Makes each ring check its server at once if the URL matches, because the machine may be dead. Does not block. */
+  public void suspect(Predicate<String> url) {
+    rings.forEach(ring -> ring.accept(url));
+  }
+
+  /** Returns the task that removes the listener. */
+  Runnable onSuspicion(Consumer<Predicate<String>> listener) {
+    rings.add(listener);
+    return () -> rings.remove(listener);
   }
 
   /** The server that a ring has switched to last. New rings begin there. */

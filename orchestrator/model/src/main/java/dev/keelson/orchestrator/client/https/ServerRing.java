@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,9 @@ public final class ServerRing implements Transport, AutoCloseable {
   /** Periods without a response after which a connection that only has watches is checked. */
   private static final int QUIET_PERIODS_MAX = 3;
 
+  /** The time that a server gets if its machine does not respond to another server. */
+  private static final Duration SUSPECT_PATIENCE = Duration.ofMillis(200);
+
   private final List<Kubeconfig> given;
   private final LearnedServers learned;
   private final String program;
@@ -55,6 +59,7 @@ public final class ServerRing implements Transport, AutoCloseable {
 
   private final ReentrantLock checking = new ReentrantLock();
   private final AtomicInteger checks = new AtomicInteger();
+  private final Runnable stopListening;
   private volatile HttpsTransport current;
   private volatile boolean closed;
 
@@ -65,6 +70,7 @@ public final class ServerRing implements Transport, AutoCloseable {
     this.period = period;
     var preferred = servers().stream().filter(each -> learned.preferred().equals(Optional.of(each.server())));
     this.current = new HttpsTransport(preferred.findFirst().orElse(this.given.getFirst()), program);
+    this.stopListening = learned.onSuspicion(this::suspect);
   }
 
   /**
@@ -127,7 +133,7 @@ public final class ServerRing implements Transport, AutoCloseable {
       try {
         response = exchange.apply(server);
       } catch (Unreachable failed) {
-        boolean switched = !Thread.currentThread().isInterrupted() && leaveIfDown(server);
+        boolean switched = !Thread.currentThread().isInterrupted() && leaveIfDown(server, period);
         if (!switched || !(request.method().equals("GET") || wasNeverSent(failed))) {
           throw failed;
         }
@@ -162,16 +168,23 @@ public final class ServerRing implements Transport, AutoCloseable {
 
   /** Returns whether the ring has switched. */
   boolean checkCurrent() {
-    return leaveIfDown(current);
+    return leaveIfDown(current, period);
+  }
+
+  private void suspect(Predicate<String> url) {
+    var server = current;
+    if (url.test(server.url())) {
+      Thread.ofVirtual().name("server-check").start(() -> leaveIfDown(server, SUSPECT_PATIENCE));
+    }
   }
 
   /** Returns whether another server is the current one now. Threads that fail together share one check. */
-  private boolean leaveIfDown(HttpsTransport server) {
+  private boolean leaveIfDown(HttpsTransport server, Duration patience) {
     int checksBefore = checks.get();
     checking.lock();
     try {
       if (server.equals(current) && checks.get() == checksBefore && !closed) {
-        replacement(server).ifPresent(this::switchTo);
+        replacement(server, patience).ifPresent(this::switchTo);
         checks.incrementAndGet();
       }
       return !server.equals(current);
@@ -181,13 +194,13 @@ public final class ServerRing implements Transport, AutoCloseable {
   }
 
   /** The first of the other servers that is ready, unless this one still serves. */
-  private Optional<HttpsTransport> replacement(HttpsTransport server) {
+  private Optional<HttpsTransport> replacement(HttpsTransport server, Duration patience) {
     var configs = servers().stream().filter(config -> !config.server().equals(server.url())).toList();
     if (configs.isEmpty()) {
       return Optional.empty();
     }
     var own = server.isServing(period.multipliedBy(3));
-    if (own.copy().completeOnTimeout(false, period.toMillis(), TimeUnit.MILLISECONDS).join()) {
+    if (own.copy().completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join()) {
       return Optional.empty();
     }
     var others = configs.stream().map(config -> new HttpsTransport(config, program)).toList();
@@ -221,6 +234,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    stopListening.run();
     monitor.interrupt();
     current.close();
   }
