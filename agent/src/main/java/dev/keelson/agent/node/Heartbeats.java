@@ -3,6 +3,7 @@ package dev.keelson.agent.node;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -84,10 +85,17 @@ public final class Heartbeats implements AutoCloseable {
     keepers.keySet().forEach(due::add);
   }
 
-  /** For an informer of nodes: reports at once when somebody has created, deleted or resized one of these. */
+  /** For an informer of nodes: reports at once when one of these was created, deleted, resized or declared lost. */
   public void nodeChanged(Optional<Node> before, Optional<Node> after) {
     after.or(() -> before).map(Node::name).filter(keepers::containsKey)
-        .filter(_ -> !before.map(Heartbeats::capacity).equals(after.map(Heartbeats::capacity))).ifPresent(due::add);
+        .filter(_ -> !before.map(Heartbeats::capacity).equals(after.map(Heartbeats::capacity))
+            || (isLost(after) && !isLost(before)))
+        .ifPresent(due::add);
+  }
+
+  private static boolean isLost(Optional<Node> node) {
+    return node.flatMap(each -> each.status().condition("Ready"))
+        .filter(ready -> ready.reason().equals(Machines.LOST)).isPresent();
   }
 
   private static Map<String, String> capacity(Node node) {

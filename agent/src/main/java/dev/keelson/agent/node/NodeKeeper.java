@@ -116,6 +116,7 @@ final class NodeKeeper {
   private Node takeOver(List<Condition> conditions) {
     var body = Node.empty();
     body.editMetadata().setLabels(NodeReport.labels(live.info()));
+    NodeReport.announceFailover(live, body);
     var node = client.patch(Node.TYPE, ObjectKey.of(live.info().name()), Patch.strategic(body));
     addProviderId(node.spec().providerID());
     events.starting();

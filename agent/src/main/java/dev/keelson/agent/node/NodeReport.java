@@ -1,5 +1,6 @@
 package dev.keelson.agent.node;
 
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.types.core.v1.ContainerImage;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
@@ -28,7 +29,14 @@ final class NodeReport {
         .editAnnotations().put(VolumeAnnotations.MANAGED_ATTACH, "true");
     node.editSpec().setTaints(live.info().taints().stream().map(InitialTaint::toTaint).toList())
         .setProviderID(live.info().providerId()).omitEmpty();
+    announceFailover(live, node);
     return node.setStatus(status);
+  }
+
+  static void announceFailover(LiveNode live, Node node) {
+    if (!live.isHollow()) {
+      node.editMetadata().editAnnotations().put(Machines.ANNOTATION, live.info().machine().kubeletVersion());
+    }
   }
 
   /** In one order, so that two reports of the same are equal. */

@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.node.PeerProbes;
 import dev.keelson.agent.node.join.AuthorityAdoption;
 import dev.keelson.agent.node.join.MemberTransport;
 import dev.keelson.agent.node.join.RotationFollower;
@@ -9,7 +10,11 @@ import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.account.AccountTransport;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.client.liveness.KernelProbe;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.pki.NodeRotation;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +40,11 @@ record NodeAccess(Transport own, Transport cluster) {
           volumes.renewTokens();
           return Optional.of(wanted);
         }));
+  }
+
+  static PeerProbes peerProbes(AgentSettings settings, Lister<Node> nodes) {
+    return new PeerProbes(settings.name(), nodes::all, KernelProbe.USUAL::probe,
+        node -> settings.cluster().servers().learned().suspect(url -> Machines.hosts(node, url)));
   }
 
   private void renewAccount() {

@@ -1,6 +1,7 @@
 package dev.keelson.agent.server;
 
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.client.review.AccessReviews;
 import dev.keelson.orchestrator.client.review.ClientAuthentication;
 import dev.keelson.orchestrator.pki.Identity;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /** The node's HTTP server, while it is running. */
 public final class NodeServer implements AutoCloseable {
@@ -42,11 +44,12 @@ public final class NodeServer implements AutoCloseable {
    * Starts serving.
    *
    * @param client with permission to create TokenReviews and SubjectAccessReviews
+   * @param peers probes the node of a name
    * @throws IOException when the port cannot be opened
    */
   public static NodeServer open(
       NodeServerSettings settings, ApiClient client, NodePods nodePods, Streams streams, StatsProvider stats,
-      MetricSources metrics, InstantSource clock)
+      MetricSources metrics, Function<String, Reachability> peers, InstantSource clock)
       throws IOException {
     var identity = settings.identity();
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
@@ -55,7 +58,7 @@ public final class NodeServer implements AutoCloseable {
     var visitors = new ClientAuthentication(() -> certificates, client, clock);
     var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("node-api-", 0).factory());
-    var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, clock);
+    var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
           new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),

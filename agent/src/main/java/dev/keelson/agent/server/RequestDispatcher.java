@@ -1,6 +1,7 @@
 package dev.keelson.agent.server;
 
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.review.ClientAuthentication;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.serving.http.HttpCall;
@@ -47,7 +48,10 @@ final class RequestDispatcher implements HttpHandler {
       var route = Route.of(call.path());
       var user = authentication.identify(call);
       call.authenticated();
-      nodeAuthorization.require(user, NodePermission.of(call.method(), route));
+      // An access review could go to the API server on the very machine that is to be probed.
+      if (!(route.page().equals(Machines.PAGE) && user.name().equals(Machines.SERVER_USER))) {
+        nodeAuthorization.require(user, NodePermission.of(call.method(), route));
+      }
       answer.accept(route);
     } catch (Refusal refused) {
       refuse(call, refused.code(), refused.text());

@@ -1,5 +1,7 @@
 package dev.keelson.agent.server;
 
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The handlers of all requests, by the first part of their path. */
 final class RequestHandlers {
@@ -30,9 +33,11 @@ final class RequestHandlers {
   private final NodeMetrics metrics;
   private final MetricSources sources;
   private final ZPages zpages;
+  private final Function<String, Reachability> peers;
 
   RequestHandlers(NodeServerSettings settings, NodePods nodePods, Streams streams, StatsProvider stats,
-      MetricSources sources, InstantSource clock) {
+      MetricSources sources, Function<String, Reachability> peers, InstantSource clock) {
+    this.peers = peers;
     this.settings = settings;
     this.nodePods = nodePods;
     this.stats = stats;
@@ -60,6 +65,7 @@ final class RequestHandlers {
       case "logs" -> directory.answer(call, route);
       case "stats" -> stats(call, route);
       case "metrics" -> metrics(call, route);
+      case Machines.PAGE -> reply(call, TEXT, peers.apply(String.join("/", route.rest())).name());
       case "configz" -> reply(call, JSON, settings.configuration().toString());
       case "flagz" -> reply(call, zpages.flagz(call.header("accept").orElse("")));
       case "statusz" -> reply(call, zpages.statusz(call.header("accept").orElse(""), DEBUGGING));

@@ -11,6 +11,8 @@ import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
@@ -96,7 +98,7 @@ final class NodeServerTest {
       }
     }, new NoStreams(), new FixedStats(), new MetricSources(
         () -> List.of(Family.gauge("of_agent", "", () -> 2)), () -> List.of(Family.gauge("of_probes", "", () -> 3))),
-        Clock.systemUTC());
+        name -> name.equals("dead") ? Reachability.SILENT : Reachability.UNKNOWN, Clock.systemUTC());
     stranger = client(Optional.empty());
     var form = CertificateForm.client("admin", List.of("system:masters"), Duration.ofDays(1));
     admin = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)));
@@ -228,6 +230,20 @@ final class NodeServerTest {
     assertEquals("401 Unauthorized", ask(stranger, "/healthz"));
     assertEquals("401 Unauthorized", ask(stranger, "/healthz", "Authorization", "Bearer wrong"));
     assertEquals("401 Unauthorized", ask(stranger, "/nothing"));
+  }
+
+  @Test
+  void only_a_server_gets_a_probe_without_an_access_review_and_nothing_else() throws Exception {
+    var form = CertificateForm.client(Machines.SERVER_USER, List.of(), Duration.ofDays(1));
+    try (var apiServer = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)))) {
+      assertEquals("200 SILENT", ask(apiServer, "/reachability/dead"));
+      assertEquals("403", ask(apiServer, "/pods").substring(0, 3));
+    }
+    var other = CertificateForm.client("bob", List.of(), Duration.ofDays(1));
+    try (var bob = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), other)))) {
+      assertEquals("403", ask(bob, "/reachability/dead").substring(0, 3));
+    }
+    assertEquals("401 Unauthorized", ask(stranger, "/reachability/dead"));
   }
 
   @Test
