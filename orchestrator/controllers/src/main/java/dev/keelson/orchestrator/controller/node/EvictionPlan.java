@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
+import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Taint;
@@ -11,6 +12,9 @@ import java.util.OptionalLong;
 
 /** Decides when a pod must leave a node because of its taints. */
 final class EvictionPlan {
+  /** Longer than fencing takes: a ReplicaSet replaces a terminating pod at once, and the old one may still run. */
+  private static final long FENCED_SECONDS_MIN = 60;
+
   /** The answer. */
   sealed interface Stay {
     record ForEver() implements Stay {}
@@ -26,7 +30,8 @@ final class EvictionPlan {
     for (var taint : taints) {
       var seconds = tolerated(pod.spec().tolerations(), taint);
       if (seconds.isPresent()) {
-        var end = seen.since(taint).plusSeconds(seconds.getAsLong());
+        long least = Fencing.isRequested(pod) && taint.key().equals(Taints.UNREACHABLE) ? FENCED_SECONDS_MIN : 0;
+        var end = seen.since(taint).plusSeconds(Math.max(least, seconds.getAsLong()));
         if (!(stay instanceof Stay.Until(var earlier)) || end.isBefore(earlier)) {
           stay = new Stay.Until(end);
         }

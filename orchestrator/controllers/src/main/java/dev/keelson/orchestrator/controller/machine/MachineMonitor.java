@@ -1,0 +1,166 @@
+package dev.keelson.orchestrator.controller.machine;
+
+import dev.keelson.base.time.Time;
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.client.liveness.Reachability;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Collects the evidence for the {@link LossDetector} of each machine. */
+public final class MachineMonitor implements MachineStates, AutoCloseable {
+  /** Short, because silence only starts an inquiry. */
+  private static final Duration FIRST_PROBE = Duration.ofMillis(250);
+
+  /** Includes the kernel's first retransmission. */
+  private static final Duration PROBE = Duration.ofMillis(1_100);
+
+  /** Between probes of a machine that refuses connections, for example while its agent restarts. */
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+
+  /** Between probes of a machine that is left to Kubernetes' timing. */
+  private static final Duration SLOW_PERIOD = Duration.ofSeconds(3);
+
+  private static final int PEERS = 3;
+
+  /** More, because the request also makes an agent leave the API server on the silent machine. */
+  private static final int PEERS_FOR_SERVER = 50;
+
+  private final Peers peers;
+  private final Time time;
+  private final Map<String, Machine> machines = new ConcurrentHashMap<>();
+  private volatile Consumer<String> listener = _ -> {};
+
+  private static final class Machine {
+    final InetSocketAddress address;
+    final LossDetector detector;
+    final Thread thread;
+    /** Peers that have not responded yet. */
+    final Set<String> asked = ConcurrentHashMap.newKeySet();
+    volatile Node node;
+
+    Machine(Node node, InetSocketAddress address, LossDetector detector, Consumer<Machine> work) {
+      this.node = node;
+      this.address = address;
+      this.detector = detector;
+      this.thread = Thread.ofVirtual().name("machine " + node.name()).unstarted(() -> work.accept(this));
+    }
+  }
+
+  public MachineMonitor(Peers peers, Time time) {
+    this.peers = peers;
+    this.time = time;
+  }
+
+  /** For an informer of nodes. */
+  public void nodeChanged(Optional<Node> before, Optional<Node> after) {
+    var node = after.or(() -> before).orElseThrow();
+    var address = after.flatMap(Machines::endpoint);
+    var known = machines.get(node.name());
+    if (known != null) {
+      if (address.equals(Optional.of(known.address))) {
+        known.node = node;
+        return;
+      }
+      machines.remove(node.name());
+      known.thread.interrupt();
+    }
+    if (address.isPresent()) {
+      var machine = new Machine(node, address.get(), new LossDetector(time), this::watch);
+      machines.put(node.name(), machine);
+      machine.thread.start();
+    }
+  }
+
+  private void watch(Machine machine) {
+    if (peers.isThisMachine(machine.address.getAddress())) {
+      return; // so it never counts as answering, and is never asked for a second opinion
+    }
+    var detector = machine.detector;
+    try {
+      while (!Thread.currentThread().isInterrupted()) {
+        long began = time.monotonicNanos();
+        peers.watch(machine.address, detector.isAnswering() ? FIRST_PROBE : PROBE, detector::probed);
+        if (detector.isSuspect()) {
+          detector.inquiry().ifPresent(inquiry -> inquire(machine, inquiry));
+          report(machine);
+        } else {
+          var rest = (detector.isAnswering() ? PERIOD : SLOW_PERIOD).minusNanos(time.monotonicNanos() - began);
+          time.pause(rest.isPositive() ? rest : Duration.ZERO);
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void inquire(Machine machine, long inquiry) {
+    var node = machine.node;
+    var others = machines.values().stream().filter(other -> other.detector.isAnswering()).map(other -> other.node)
+        .sorted(Comparator.comparing((Node other) -> !other.status().isTrue("Ready"))
+            .thenComparing(other -> !Machines.isServer(other)))
+        .toList();
+    others.stream().limit(Machines.isServer(node) ? PEERS_FOR_SERVER : PEERS).map(Node::name)
+        .forEach(peer -> ask(machine, inquiry, peer, () -> peers.ask(peer, node.name())));
+    // With two servers and a witness, there may be no third agent.
+    if (others.isEmpty()) {
+      ask(machine, inquiry, "the store's majority",
+          () -> peers.isMemberDown(node) ? Reachability.SILENT : Reachability.UNKNOWN);
+    }
+  }
+
+  private void ask(Machine machine, long inquiry, String peer, Supplier<Reachability> request) {
+    if (machine.asked.add(peer)) {
+      Thread.ofVirtual().name("inquiry").start(() -> {
+        try {
+          machine.detector.answered(inquiry, Map.of(peer, request.get()));
+          report(machine);
+        } finally {
+          machine.asked.remove(peer);
+        }
+      });
+    }
+  }
+
+  private void report(Machine machine) {
+    if (machine.detector.loss().isPresent()) {
+      listener.accept(machine.node.name());
+    }
+  }
+
+  private Optional<LossDetector> detector(String node) {
+    return Optional.ofNullable(machines.get(node)).map(machine -> machine.detector);
+  }
+
+  @Override
+  public Optional<LossDetector.Loss> loss(String node) {
+    return detector(node).flatMap(LossDetector::loss);
+  }
+
+  @Override
+  public boolean isSilent(String node) {
+    return detector(node).filter(LossDetector::isSilent).isPresent();
+  }
+
+  @Override
+  public void heartbeat(String node) {
+    detector(node).ifPresent(LossDetector::heartbeat);
+  }
+
+  @Override
+  public void onLoss(Consumer<String> listener) {
+    this.listener = listener;
+  }
+
+  @Override
+  public void close() {
+    machines.values().forEach(machine -> machine.thread.interrupt());
+  }
+}

@@ -1,0 +1,18 @@
+package dev.keelson.orchestrator.controller.machine;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What this server knows about the machines of nodes. Any thread; never blocks. */
+public interface MachineStates {
+  Optional<LossDetector.Loss> loss(String node);
+
+  /** Whether the machine has stopped answering this server, confirmed or not. */
+  boolean isSilent(String node);
+
+  /** Records that the node's agent has written to the API. */
+  void heartbeat(String node);
+
+  /** Replaces the listener, which gets the name of each lost node about once a second. */
+  void onLoss(Consumer<String> listener);
+}

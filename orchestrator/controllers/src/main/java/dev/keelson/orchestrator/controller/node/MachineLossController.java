@@ -1,0 +1,173 @@
+package dev.keelson.orchestrator.controller.node;
+
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.controller.Controller;
+import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.Outcome;
+import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.machine.LossDetector;
+import dev.keelson.orchestrator.controller.machine.MachineStates;
+import dev.keelson.orchestrator.controller.pods.Condition;
+import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.DeploymentStrategyType;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Sets the node of a dead machine to Unknown, and evicts its stateless pods. In between, the
+ * {@link NodeLifecycleController} marks the pods as not ready, and taints the node at Kubernetes' pace.
+ */
+public final class MachineLossController implements Controller {
+  public static final String NAME = "machine-loss";
+
+  /** Time for an agent that still reaches the API to set its node Ready again. */
+  private static final Duration EVICTION_DELAY = Duration.ofSeconds(3);
+
+  /** An older loss was held back, or happened while there was no leader to see heartbeats. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+
+  private final ControllerContext context;
+  private final MachineStates machines;
+  private final Lister<Node> nodes;
+  private final Lister<Pod> pods;
+  private final Lister<ReplicaSet> sets;
+  private final Lister<ReplicationController> controllers;
+  private final Lister<Deployment> deployments;
+  private final Map<ObjectKey, Instant> markedSince = new ConcurrentHashMap<>();
+  private final Set<ObjectKey> heldBack = ConcurrentHashMap.newKeySet();
+
+  public MachineLossController(ControllerContext context, MachineStates machines) {
+    this.context = context;
+    this.machines = machines;
+    this.nodes = context.informers().of(Node.TYPE);
+    this.pods = context.informers().of(Pod.TYPE);
+    this.sets = context.informers().of(ReplicaSet.TYPE);
+    this.controllers = context.informers().of(ReplicationController.TYPE);
+    this.deployments = context.informers().of(Deployment.TYPE);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public void watch(Sources sources) {
+    sources.on(Lease.TYPE, (before, after) -> {
+      if (before.isPresent() && after.isPresent() && after.get().namespace().equals("kube-node-lease")
+          && !before.get().spec().renewTimeText().equals(after.get().spec().renewTimeText())) {
+        machines.heartbeat(after.get().name());
+      }
+    });
+    sources.on(Node.TYPE, (before, after) -> {
+      if (before.filter(MachineLossController::isMarked).isPresent()) {
+        after.filter(node -> !isMarked(node)).map(Node::name).ifPresent(machines::heartbeat);
+      }
+    });
+    sources.onEach(Node.TYPE);
+    machines.onLoss(node -> sources.wake(ObjectKey.of(node)));
+  }
+
+  private static boolean isMarked(Node node) {
+    return node.status().condition("Ready").filter(ready -> ready.reason().equals(Machines.LOST)).isPresent();
+  }
+
+  @Override
+  public Outcome reconcile(ObjectKey key) {
+    var node = nodes.get(key);
+    var loss = machines.loss(key.name());
+    if (node.isEmpty() || loss.isEmpty()) {
+      markedSince.remove(key);
+      heldBack.remove(key);
+      return Outcome.SETTLED;
+    }
+    var now = context.clock().instant();
+    if (!isMarked(node.get())) {
+      markedSince.remove(key);
+      if (loss.get().silence().compareTo(SILENCE_MAX) <= 0 && !holdsBack(node.get(), now)) {
+        mark(node.get(), loss.get(), now);
+      }
+      return Outcome.SETTLED;
+    }
+    var due = markedSince.computeIfAbsent(key, _ -> now).plus(EVICTION_DELAY);
+    if (now.isBefore(due)) {
+      return Outcome.checkAgainAfter(Duration.between(now, due));
+    }
+    if (NodeTaintPlan.isEvicting(node.get()) && !holdsBack(node.get(), now)) {
+      evict(node.get(), loss.get());
+    }
+    return Outcome.SETTLED;
+  }
+
+  /** Silent machines count as failed already, so that the first of many is not taken for the only one. */
+  private boolean holdsBack(Node node, Instant now) {
+    var zones = ZoneStates.count(
+        nodes.all(), each -> each.status().isTrue("Ready") && !machines.isSilent(each.name()), now);
+    if (zones.evictionInterval(ZoneStates.name(node)).equals(Optional.of(Limits.EVICTION_INTERVAL))) {
+      return false;
+    }
+    if (heldBack.add(ObjectKey.of(node))) {
+      context.events().record(node, EventType.WARNING, "FailoverHeldBack", "Node " + node.name()
+          + " and most other nodes of its zone do not respond, which suggests a network failure; using Kubernetes'"
+          + " timing");
+    }
+    return true;
+  }
+
+  private void mark(Node node, LossDetector.Loss loss, Instant now) {
+    var lost = NodeHealthPlan.silent(node, now);
+    Conditions.put(lost.editStatus(), new Condition("Ready", "Unknown", Machines.LOST, evidence(node, loss)), now);
+    context.client().updateStatus(Node.TYPE, lost);
+    context.events().record(node, EventType.WARNING, Machines.LOST, evidence(node, loss));
+    if (node.status().isTrue("Ready")) {
+      context.events().record(node, EventType.NORMAL, "NodeNotReady",
+          "Node %s status is now: NodeNotReady".formatted(node.name()));
+    }
+  }
+
+  private static String evidence(Node node, LossDetector.Loss loss) {
+    return "The machine of node %s does not respond to the leading server; confirmed by %s."
+        .formatted(node.name(), String.join(", ", loss.confirmedBy()));
+  }
+
+  private void evict(Node node, LossDetector.Loss loss) {
+    var deletion = new TaintDeletion(context, "MachineLostEviction",
+        new Condition("DisruptionTarget", "True", "DeletionByTaintManager", evidence(node, loss)));
+    var all = nodes.all();
+    for (var pod : pods.onNode(node.name())) {
+      if (template(pod).filter(template -> ReplacementPlan.isReplaceable(pod, template, all)).isPresent()
+          && machines.loss(node.name()).isPresent()) {
+        deletion.delete(pod);
+      }
+    }
+  }
+
+  /** Empty unless the pod's owner replaces a terminating pod at once. */
+  private Optional<PodSpec> template(Pod pod) {
+    return OwnerReferences.controllerKey(pod, ReplicaSet.TYPE).flatMap(sets::get).filter(set -> !recreates(set))
+        .map(set -> set.spec().template().spec())
+        .or(() -> OwnerReferences.controllerKey(pod, ReplicationController.TYPE).flatMap(controllers::get)
+            .map(controller -> controller.spec().template().spec()));
+  }
+
+  /** Users choose this strategy for applications that must not run twice. */
+  private boolean recreates(ReplicaSet set) {
+    return OwnerReferences.controllerKey(set, Deployment.TYPE).flatMap(deployments::get)
+        .filter(deployment -> deployment.spec().strategy().type() == DeploymentStrategyType.RECREATE).isPresent();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.keelson.orchestrator.controller.node;
+
+import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.selector.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.Taint;
+import dev.keelson.orchestrator.types.core.v1.TaintEffect;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Decides which pods of a dead machine are evicted before their default toleration expires. The machine may only be cut
+ * off, so a second copy of such a pod must be harmless.
+ */
+final class ReplacementPlan {
+  /** What admission adds to a pod without a toleration. */
+  private static final OptionalLong DEFAULT_SECONDS = OptionalLong.of(300);
+
+  private ReplacementPlan() {}
+
+  /**
+   * Whether the pod is evicted now.
+   *
+   * @param template of the pod's owner, which tells a user's toleration from an equal one that admission has added
+   */
+  static boolean isReplaceable(Pod pod, PodSpec template, List<Node> nodes) {
+    var taint = Taint.empty().setKey(Taints.UNREACHABLE).setEffect(TaintEffect.NO_EXECUTE);
+    var spec = pod.spec();
+    return !pod.isDeleting() && !PodPhases.isEnded(pod) && !Fencing.isRequested(pod)
+        && template.tolerations().stream().noneMatch(toleration -> Taints.tolerates(toleration, taint))
+        && spec.tolerations().stream().filter(toleration -> Taints.tolerates(toleration, taint))
+            .map(toleration -> toleration.tolerationSeconds()).toList().equals(List.of(DEFAULT_SECONDS))
+        && spec.volumes().stream().allMatch(ReplacementPlan::endsWithPod)
+        && template.nodeName().isEmpty() && nodes.stream().anyMatch(node -> accepts(node, spec));
+  }
+
+  private static boolean endsWithPod(Volume volume) {
+    return volume.hasEmptyDir() || volume.hasConfigMap() || volume.hasSecret() || volume.hasProjected()
+        || volume.hasDownwardAPI() || volume.hasImage() || volume.hasEphemeral();
+  }
+
+  private static boolean accepts(Node node, PodSpec spec) {
+    return node.status().isTrue("Ready")
+        && LabelSelector.ofLabels(spec.nodeSelector()).matches(node.metadata().labels())
+        && NodeSelector.matches(spec.affinity().nodeAffinity().requiredDuringSchedulingIgnoredDuringExecution(), node)
+        && node.spec().taints().stream().allMatch(taint -> taint.effect() == TaintEffect.PREFER_NO_SCHEDULE
+            || spec.tolerations().stream().anyMatch(toleration -> Taints.tolerates(toleration, taint)));
+  }
+}
