@@ -22,6 +22,7 @@ import dev.keelson.orchestrator.operations.join.JoinDefaults;
 import dev.keelson.orchestrator.operations.manifests.ManifestServer;
 import dev.keelson.orchestrator.operations.manifests.ManifestWatcher;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
+import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
@@ -80,6 +81,9 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Mixin
   ControllerFlags controllerFlags = new ControllerFlags();
+
+  @Mixin
+  Failover failover = new Failover();
 
   @Option(names = "--scheduler", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
       description = "Run the built-in scheduler, which is active on the elected server (default: ${DEFAULT-VALUE}).")
@@ -188,8 +192,9 @@ public final class ServerCommand implements Callable<Integer> {
       // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
       var virtual = checkedVirtualAddress();
       var servers = StoreServers.of(started.join().member().members());
-      startInside(identity, server, closing,
+      startInside(identity, server, new ServerPeers(server, started.join().member().members(), servers), closing,
           lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
+      started.join().member().reports().extend(report -> report.put(FailoverFindings.FIELD, failover.mode));
       MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
       StorePages.addTo(server.routes(), started.join().member());
@@ -234,10 +239,10 @@ public final class ServerCommand implements Callable<Integer> {
         .flatMap(List::stream).map(TcpAddress::address).toList();
   }
 
-  private void startInside(String identity, ApiServer server, Closer closing, Function<ObjectKey, Takeover> takeover)
-      throws IOException {
+  private void startInside(String identity, ApiServer server, ServerPeers peers, Closer closing,
+      Function<ObjectKey, Takeover> takeover) throws IOException {
     var controllers = controllerFlags.settings(ControllerKeys.of(server.keys()), flags.serviceRange);
-    var roster = new ControllerRoster(controllers);
+    var roster = failover.start(new ControllerRoster(controllers), peers, closing);
     var accounts = new LocalAccounts(server);
     var informers = new InformerPool(accounts.program(), SystemRandom.seeded());
     // With none, it would lead and do nothing, while those of another process wait.

@@ -124,6 +124,11 @@ public final class ApiServer implements AutoCloseable {
     return server.addresses();
   }
 
+  /** Fetches a short page from a node's agent, with this server's client certificate. */
+  public byte[] readFromAgent(String node, String target, Duration limit) throws IOException {
+    return wiring.readFromAgent(node, target, limit);
+  }
+
   /** A client within this process with the permissions of a user. */
   public ApiClient client(User user) {
     return new RestClient(wiring.metered(new LocalTransport(localPlaces, handler, user)));

@@ -24,6 +24,7 @@ import dev.keelson.orchestrator.bootstrap.ServerEndpoints;
 import dev.keelson.orchestrator.bootstrap.TokenTracking;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.custom.AllKinds;
 import dev.keelson.orchestrator.custom.CustomKinds;
 import dev.keelson.orchestrator.custom.Definition;
@@ -88,6 +89,7 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
+import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.verb.SystemFields;
 import dev.keelson.orchestrator.workload.WorkloadsPage;
 import dev.keelson.orchestrator.zpages.ZPages;
@@ -98,6 +100,7 @@ import dev.keelson.serving.metrics.ProcessMetrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -132,6 +135,8 @@ final class Wiring {
   private final Trimmer trimmer;
   private final ResourceCatalog catalog;
   private final CatalogLookup lookup;
+  private final Relay relay;
+  private final NodeDestinations agents;
   private final AccessWiring access;
   private final ExtensionWiring extensions;
   private final Closer parts;
@@ -155,6 +160,8 @@ final class Wiring {
     this.catalog = parts.add(new ResourceCatalog(Registry.builtIn(schema, settings.runtime()), store,
         new Recorder(store, settings.history(), trimmer, clock), clock));
     this.lookup = new CatalogLookup(catalog);
+    this.relay = relay();
+    this.agents = new NodeDestinations(lookup, settings.nodes().addressTypes());
     this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
     this.extensions = new ExtensionWiring(lookup, access.authorizer(), random);
   }
@@ -257,8 +264,12 @@ final class Wiring {
     var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release()), admission,
         new ServiceClaims(allocator, kinds.release()), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
-        access(), relay(), new NodeDestinations(lookup, settings.nodes().addressTypes()));
+        access(), relay, agents);
     return new EndpointWiring(knowledge, credentials, clock, identities);
+  }
+
+  byte[] readFromAgent(String node, String target, Duration limit) throws IOException {
+    return relay.read(agents.of(node, target), User.ANONYMOUS, limit); // this relay sends no user name
   }
 
   private Relay relay() {
@@ -275,7 +286,7 @@ final class Wiring {
 
   /** This server's client certificate for agents. Only a bootstrap binding grants it permissions. */
   private Optional<Identity> nodeIdentity() {
-    var form = CertificateForm.client("kube-apiserver-kubelet-client", List.of(), PkiLimits.LIFETIME);
+    var form = CertificateForm.client(Machines.SERVER_USER, List.of(), PkiLimits.LIFETIME);
     return settings.nodes().own().map(files -> files.get())
         .or(() -> keys.get().signer().map(signer -> new Issuer(clock, random).identity(signer, form)));
   }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** The list of all controllers, each with its service account in kube-system. */
 public final class ControllerRoster {
   private final ControllerSettings settings;
+  private final List<Entry> added;
 
   /**
    * A controller before it is made.
@@ -38,12 +39,22 @@ public final class ControllerRoster {
   }
 
   public ControllerRoster(ControllerSettings settings) {
+    this(settings, List.of());
+  }
+
+  private ControllerRoster(ControllerSettings settings, List<Entry> added) {
     this.settings = settings;
+    this.added = added;
+  }
+
+  /** With a controller that needs other parts of a server. */
+  public ControllerRoster with(Entry entry) {
+    return new ControllerRoster(settings, Stream.concat(added.stream(), Stream.of(entry)).toList());
   }
 
   /** Those that the operator wants. */
   public List<Entry> wanted() {
-    return Stream.concat(all().stream(), ClusterControllers.of(settings).stream())
+    return Stream.of(all(), ClusterControllers.of(settings), added).flatMap(List::stream)
         .filter(entry -> settings.wants(entry.name())).toList();
   }
 

@@ -1,0 +1,61 @@
+package dev.keelson.orchestrator.program;
+
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.controller.machine.MachineMonitor;
+import dev.keelson.orchestrator.controller.node.MachineLossController;
+import dev.keelson.orchestrator.program.controllers.ControllerRoster;
+import dev.keelson.orchestrator.program.controllers.LocalAccounts;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.serving.lifecycle.Closer;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The flag {@code --failover}, and what it starts. */
+final class Failover {
+  private static final Logger LOG = LoggerFactory.getLogger(Failover.class);
+  private static final String FAST = "fast";
+  private static final String KUBERNETES = "kubernetes";
+
+  @Option(names = "--failover", paramLabel = "MODE", defaultValue = KUBERNETES, converter = ModeConverter.class,
+      description = "When traffic and stateless pods leave a dead machine: fast (within seconds, once another machine"
+          + " confirms the loss) or kubernetes (after 50 seconds and 6 minutes) (default: ${DEFAULT-VALUE}).")
+  String mode = KUBERNETES;
+
+  /** In the fast mode, starts to monitor the machines, and adds the controller that acts on their loss. */
+  ControllerRoster start(ControllerRoster roster, ServerPeers peers, Closer closing) {
+    if (!mode.equals(FAST)) {
+      return roster;
+    }
+    var monitor = closing.add(new MachineMonitor(peers, SystemTime.CLOCK));
+    var extended = roster.with(new ControllerRoster.Entry(MachineLossController.NAME, "node-controller",
+        "node-controller", context -> new MachineLossController(context, monitor)));
+    var needed = List.of(MachineLossController.NAME, "node-lifecycle", "taint-eviction");
+    if (!extended.wanted().stream().map(ControllerRoster.Entry::name).toList().containsAll(needed)) {
+      // Not an error, because the mode may be inherited from the cluster.
+      LOG.warn("--failover=fast has no effect on this server; add {} to --controllers", String.join(",", needed));
+      return roster;
+    }
+    // Not from the controllers' pool, whose informers would then keep running on a server that no longer leads.
+    var nodes = closing.add(TypedInformer.start(
+        new LocalAccounts(peers.server()).program(), Node.TYPE, Selection.ALL, SystemRandom.seeded()));
+    var _ = nodes.listen(monitor::nodeChanged); // ends with the informer
+    return extended;
+  }
+
+  /** The value stays a text, because servers share it in that form. */
+  static final class ModeConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      if (!text.equals(FAST) && !text.equals(KUBERNETES)) {
+        throw new TypeConversionException("\"" + text + "\" is not a failover mode; use fast or kubernetes");
+      }
+      return text;
+    }
+  }
+}
