@@ -76,6 +76,11 @@ public final class ServerCommand implements Callable<Integer> {
           + " port 2380 of the advertised address.")
   @Nullable String join;
 
+  @Option(names = "--witness", paramLabel = "BOOL", arity = "0..1", defaultValue = "false", fallbackValue = "true",
+      description = "Run only a voting member of the store, so that two servers survive the loss of one. Needs --join"
+          + " on the first start (default: ${DEFAULT-VALUE}).")
+  boolean witness;
+
   @Mixin
   ApiFlags flags = new ApiFlags();
 
@@ -187,6 +192,10 @@ public final class ServerCommand implements Callable<Integer> {
     backups.check();
     var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), ticket(),
         insecureClientUrls, replacesKeys, replacesSettings), settings, certDir);
+    if (witness) {
+      WitnessFlags.check(requireNonNull(spec).commandLine().getParseResult(), settings, ticket().isPresent());
+      return new WitnessProgram(flags, settings, certDir).run(start);
+    }
     var started = new CompletableFuture<ServerStart.Started>();
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
       // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
@@ -195,8 +204,8 @@ public final class ServerCommand implements Callable<Integer> {
       startInside(identity, server, new ServerPeers(server, started.join().member().members(), servers), closing,
           lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
       started.join().member().reports().extend(report -> report.put(FailoverFindings.FIELD, failover.mode));
-      MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
-          flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK));
+      closing.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
+          flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK)));
       StorePages.addTo(server.routes(), started.join().member());
       new ServerKeys(requireNonNull(spec), settings, certDir)
           .addTo(server, flags.advertisedUrl(), started.join(), closing);
