@@ -90,6 +90,7 @@ public final class ApiServer implements AutoCloseable {
     var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), front,
         HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
         CallMetrics.NONE, threads);
+    handler.suspension().disconnectWith(() -> server.disconnectClients(GRACE));
     parts.add(wiring.announcer()).start();
     return new ApiServer(server, handler, tls, wiring, parts);
   }
@@ -118,6 +119,10 @@ public final class ApiServer implements AutoCloseable {
   /** For routes that check permissions themselves. */
   public Access access() {
     return wiring.access();
+  }
+
+  public Suspension suspension() {
+    return handler.suspension();
   }
 
   public List<InetSocketAddress> addresses() {
