@@ -104,7 +104,7 @@ public final class Store implements Applier, AutoCloseable {
 
   /** The damage that a read or write has found in the files of the present state. */
   public Optional<String> damage() {
-    return reading(image -> image.live().engine().damage());
+    return published.peek().live().engine().damage();
   }
 
   /** An estimate of the part of {@link #sizeBytes} that is not waiting to be freed. */
