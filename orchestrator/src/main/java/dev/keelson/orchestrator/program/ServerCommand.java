@@ -119,6 +119,11 @@ public final class ServerCommand implements Callable<Integer> {
           + " Use it for one start only (default: ${DEFAULT-VALUE}).")
   boolean replacesSettings;
 
+  @Option(names = "--auto-repair", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
+      description = "Set a damaged store or log aside and join again as a new member, if a healthy majority agrees"
+          + " (default: ${DEFAULT-VALUE}).")
+  boolean autoRepair = true;
+
   @Mixin
   ScheduleFlags backups = new ScheduleFlags();
 
@@ -192,7 +197,7 @@ public final class ServerCommand implements Callable<Integer> {
     var _ = checkedVirtualAddress();
     backups.check();
     var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), ticket(),
-        insecureClientUrls, replacesKeys, replacesSettings), settings, certDir);
+        insecureClientUrls, replacesKeys, replacesSettings, autoRepair), settings, certDir);
     if (witness) {
       WitnessFlags.check(requireNonNull(spec).commandLine().getParseResult(), settings, ticket().isPresent());
       return new WitnessProgram(flags, settings, certDir).run(start);

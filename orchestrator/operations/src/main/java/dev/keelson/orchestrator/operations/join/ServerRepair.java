@@ -47,7 +47,7 @@ public final class ServerRepair {
     RunningMember run() throws IOException, DirectoryException;
   }
 
-  /** @param enabled {@code --auto-repair} */
+  /** Unless it is {@code enabled}, it only finishes a repair that the cluster has already granted. */
   public ServerRepair(Settings settings, boolean enabled, InstantSource clock) {
     this.settings = settings;
     this.dataDirectory = settings.member().dataDirectory();
