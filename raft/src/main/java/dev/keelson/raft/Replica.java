@@ -107,6 +107,24 @@ public interface Replica extends AutoCloseable {
   /** Hands leadership to another voter; completes when it leads. Only the leader can. */
   CompletableFuture<Void> transferLeadership(long memberId, Duration timeout);
 
+  /** From now on, this member hands leadership on whenever it gets it and another voter can take it. */
+  void avoidLeadership();
+
+  /**
+   * While its disk is short of space, this member steps aside if the others are a majority with room.
+   *
+   * @param hasAlarm keeps it from stepping aside, after which it could not disarm the alarm
+   */
+  void reportDisk(boolean isShort, boolean hasAlarm);
+
+  /** Cheap. */
+  Participation participation();
+
+  /** If so, the state is outdated, and proposals and reads fail at once for lack of a leader. Cheap. */
+  default boolean isAside() {
+    return participation() == Participation.ASIDE;
+  }
+
   /** Hands leadership over if this member leads others, then stops. Idempotent. */
   @Override
   void close();

@@ -16,6 +16,13 @@ interface FreeSpace {
     return () -> Files.getFileStore(directory).getUsableSpace();
   }
 
+  default FreeSpace withHalfReserve() {
+    return () -> {
+      long free = freeBytes();
+      return free < FREE_BYTES_MIN / 2 ? free : Math.max(free, FREE_BYTES_MIN);
+    };
+  }
+
   default void require() throws IOException {
     long free = freeBytes();
     if (free < FREE_BYTES_MIN) {

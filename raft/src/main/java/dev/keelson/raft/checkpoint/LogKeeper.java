@@ -58,6 +58,7 @@ public final class LogKeeper implements AutoCloseable {
   private final AtomicLong entriesSince = new AtomicLong();
   private final AtomicLong flushes = new AtomicLong();
   private final AtomicLong received = new AtomicLong();
+  private volatile boolean usesReserve;
   private LogPosition lastFlushed; // the keeper thread's
 
   /** The log, as far as this class touches it. */
@@ -115,6 +116,11 @@ public final class LogKeeper implements AutoCloseable {
    */
   public CompletableFuture<LogPosition> install(long leaderId, Consumer<LogPosition> installed) {
     return CompletableFuture.supplyAsync(() -> replace(leaderId, installed), thread);
+  }
+
+  /** Lets a checkpoint take half of the space that stays free otherwise, when the majority needs this member. */
+  public void useReserve(boolean needed) {
+    usesReserve = needed;
   }
 
   public long flushes() {
@@ -189,7 +195,7 @@ public final class LogKeeper implements AutoCloseable {
     Path incoming = staging.incoming();
     try {
       Files.createDirectories(incoming);
-      FreeSpace.of(incoming).require(); // before all that came before is read again
+      freeSpace().require(); // before all that came before is read again
       byte[] known = Inventory.take(incoming).toBytes();
       LogPosition position = receive(leaderId, known);
       LOG.info("received a checkpoint up to {} from {}", position, Long.toHexString(leaderId));
@@ -206,8 +212,13 @@ public final class LogKeeper implements AutoCloseable {
 
   private LogPosition receive(long leaderId, byte[] known) throws IOException {
     try (Parts parts = links.parts(leaderId, Method.CHECKPOINT, known)) {
-      return CheckpointReceiver.receive(parts, staging.incoming(), FreeSpace.of(staging.incoming()));
+      return CheckpointReceiver.receive(parts, staging.incoming(), freeSpace());
     }
+  }
+
+  private FreeSpace freeSpace() {
+    FreeSpace disk = FreeSpace.of(staging.incoming());
+    return usesReserve ? disk.withHalfReserve() : disk;
   }
 
   /** A partly replaced state is a fault; one that could not be fetched is a temporary failure. */

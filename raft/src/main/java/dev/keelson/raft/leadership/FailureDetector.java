@@ -62,6 +62,9 @@ public final class FailureDetector {
     /** Whether a new connection to that member's peer port is accepted. */
     CompletableFuture<Boolean> accepts(long memberId);
 
+    /** Whether that member has told this one, its leader, that it has stepped aside. */
+    boolean isAside(long memberId);
+
     /** Starts an election with a pre-vote, unless this member has heard from a leader or candidate meanwhile. */
     void campaign();
   }
@@ -183,6 +186,8 @@ public final class FailureDetector {
     watches.forEach((id, watch) -> {
       if (silence(watch, now) >= (watch.port == Port.CLOSED ? DOWN : patience(now).member())) {
         lost.put(id, watch.port == Port.CLOSED ? MemberLoss.DOWN : MemberLoss.HUNG);
+      } else if (group.isAside(id)) {
+        lost.put(id, MemberLoss.ASIDE);
       }
     });
     return Map.copyOf(lost);

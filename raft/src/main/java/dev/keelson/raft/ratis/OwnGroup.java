@@ -2,7 +2,9 @@ package dev.keelson.raft.ratis;
 
 import dev.keelson.base.time.Time;
 import dev.keelson.raft.RaftStatus;
+import dev.keelson.raft.leadership.Fitness;
 import dev.keelson.raft.leadership.LeaderTransfer;
+import dev.keelson.raft.leadership.StepAside;
 import dev.keelson.raft.membership.Configuration;
 import dev.keelson.raft.membership.MembershipReconciler;
 import dev.keelson.raft.wire.Method;
@@ -12,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Changes of the group that this member leads, carried out by Ratis. */
-final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group {
+final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group, StepAside.Group {
   private final ReplicaParts parts;
   private final Time time;
   private final Duration electionTimeout;
@@ -52,6 +54,16 @@ final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group
   @Override
   public RaftStatus status() {
     return parts.node.status(parts.applied.index());
+  }
+
+  @Override
+  public Set<Long> voters() {
+    return parts.node.configuration().voters();
+  }
+
+  @Override
+  public CompletableFuture<Fitness> fitness(long memberId) {
+    return parts.transport.links.call(memberId, Method.PROBE, Fitness.UNKNOWN.toBytes()).thenApply(Fitness::of);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.keelson.raft.ratis;
 import dev.keelson.base.time.Time;
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.MemberLoss;
+import dev.keelson.raft.Participation;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.Replica;
@@ -170,17 +171,17 @@ public final class RatisReplica implements Replica {
       return failed(
           Kind.TOO_LARGE, "a command of %d bytes exceeds the limit of %d".formatted(bytes.length, requestBytesMax));
     }
-    return closed.get() ? stopped() : proposing.apply(bytes);
+    return isServing() ? proposing.apply(bytes) : unavailable();
   }
 
   @Override
   public CompletableFuture<Void> readBarrier(Duration timeout, Duration grace) {
-    return closed.get() ? stopped() : parts.reads.barrier(timeout, grace);
+    return isServing() ? parts.reads.barrier(timeout, grace) : unavailable();
   }
 
   @Override
   public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
-    return closed.get() ? stopped() : parts.questions.ask(question, timeout);
+    return isServing() ? parts.questions.ask(question, timeout) : unavailable();
   }
 
   @Override
@@ -273,6 +274,21 @@ public final class RatisReplica implements Replica {
         _ -> failed(Kind.TIMED_OUT, "timed out transferring leadership to member %x".formatted(memberId)));
   }
 
+  @Override
+  public void avoidLeadership() {
+    transport.loop.post(ticker.stepAside::avoidLeadership);
+  }
+
+  @Override
+  public void reportDisk(boolean isShort, boolean hasAlarm) {
+    transport.loop.post(() -> ticker.stepAside.reportDisk(isShort, hasAlarm));
+  }
+
+  @Override
+  public Participation participation() {
+    return ticker.stepAside.participation();
+  }
+
   /** By the newest configuration in this member's log, committed or not. */
   Configuration configuration() {
     return node.configuration();
@@ -314,8 +330,13 @@ public final class RatisReplica implements Replica {
     }
   }
 
-  private static <T> CompletableFuture<T> stopped() {
-    return failed(Kind.STOPPED, "this member is stopping");
+  private boolean isServing() {
+    return !closed.get() && !isAside();
+  }
+
+  private <T> CompletableFuture<T> unavailable() {
+    return closed.get() ? failed(Kind.STOPPED, "this member is stopping")
+        : failed(Kind.NO_LEADER, "this member has stepped aside, because it is short of disk space");
   }
 
   private static <T> CompletableFuture<T> failed(Kind kind, String message) {

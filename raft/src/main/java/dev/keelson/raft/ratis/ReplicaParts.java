@@ -2,6 +2,7 @@ package dev.keelson.raft.ratis;
 
 import dev.keelson.base.time.Time;
 import dev.keelson.raft.FaultHandler;
+import dev.keelson.raft.Participation;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.apply.EntryApplier;
@@ -14,6 +15,7 @@ import dev.keelson.raft.proposal.LogWriter;
 import dev.keelson.raft.proposal.ProposalBook;
 import dev.keelson.raft.proposal.Proposer;
 import dev.keelson.raft.ratis.rpc.ApplyBacklog;
+import dev.keelson.raft.ratis.rpc.AsideGate;
 import dev.keelson.raft.ratis.rpc.FollowerSteps;
 import dev.keelson.raft.ratis.rpc.OldCopyCheck;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
@@ -38,6 +40,7 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
   final AppliedIndex applied = new AppliedIndex();
   final ApplyBacklog backlog;
   final WatcherReport watchers = new WatcherReport();
+  final AsideGate aside = new AsideGate();
   final ProposalBook book;
   final RatisNode node;
   final Leadership leadership;
@@ -69,13 +72,13 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
         transport.failpoints);
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
         transport.appenders, new FollowerSteps(loop), watchers, backlog, transport.blankMember,
-        new OldCopyCheck(selfId, faults), files), state.contents());
+        new OldCopyCheck(selfId, faults), files, aside), state.contents());
 
     var calls = new LeaderCalls(transport.links, transport.blankMember);
     leadership = new Leadership(loop, time, node::memberRole, transport.links::isConnected, dependencies.listener(),
         settings.electionTimeout());
-    failures = new FailureDetector(loop, time, new WatchedGroup(leadership, node, transport.links), selfId,
-        settings.electionTimeout());
+    failures = new FailureDetector(loop, time, new WatchedGroup(leadership, node, transport.links, transport.appenders),
+        selfId, settings.electionTimeout());
     rounds = new ConfirmationRounds(loop, leadership, transport.appenders);
     proposer = new Proposer(loop, time, book, leadership, calls::forward, selfId);
     writer = new LogWriter(loop, leadership, proposer, node.appends(), selfId);
@@ -90,6 +93,11 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     proposer.sweep();
     reads.sweep();
     questions.sweep();
+  }
+
+  void participate(Participation participation) {
+    aside.setClosed(participation == Participation.ASIDE);
+    keeper.useReserve(participation == Participation.NEEDED);
   }
 
   void stop() {

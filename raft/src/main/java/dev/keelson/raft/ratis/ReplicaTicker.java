@@ -4,8 +4,10 @@ import dev.keelson.base.time.Time;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.disk.LogFiles;
+import dev.keelson.raft.leadership.Fitness;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.raft.leadership.StalledLogCheck;
+import dev.keelson.raft.leadership.StepAside;
 import dev.keelson.raft.membership.Configuration;
 import dev.keelson.raft.membership.KnownMembers;
 import dev.keelson.raft.membership.MemberRemoval;
@@ -35,11 +37,13 @@ final class ReplicaTicker {
   private final Transport transport;
   private final RatisNode node;
   final OwnGroup group;
+  final StepAside stepAside;
   private final KnownMembers knownMembers;
   private final MemberRemoval removal;
   private final MembershipReconciler reconciler;
   private final LivenessCheck livenessCheck;
   private final StalledLogCheck stalledLogCheck;
+  private volatile boolean started;
   private List<Member> members = List.of();
   private Set<Long> removed = Set.of();
 
@@ -57,11 +61,16 @@ final class ReplicaTicker {
     stalledLogCheck = new StalledLogCheck(time, settings.electionTimeout().multipliedBy(2));
     transport.listener.on(Method.REMEMBER,
         id -> CompletableFuture.completedFuture(Payload.of(knownMembers.answer(id))));
+    stepAside = new StepAside(transport.loop, group, parts.selfId,
+        2 + settings.electionTimeout().multipliedBy(2).dividedBy(TICK_PERIOD));
+    transport.listener.on(Method.PROBE, query ->
+        CompletableFuture.completedFuture(Payload.of(query.length == 1 ? fitness().toBytes() : query)));
     transport.links.whenExpelled(removal::go);
   }
 
   /** Once Ratis runs. Any thread. */
   void start() {
+    started = true;
     transport.loop.post(this::tick);
     transport.loop.post(this::probe);
   }
@@ -91,6 +100,8 @@ final class ReplicaTicker {
     transport.links.sweep();
     reconcileMembers();
     node.pauseElectionsUnlessVoter();
+    stepAside.turn();
+    parts.participate(stepAside.participation());
     livenessCheck.turn(node.isAlive());
     if (leads()) {
       handOverIfLogStalls();
@@ -98,6 +109,11 @@ final class ReplicaTicker {
       stalledLogCheck.rest();
     }
     transport.loop.after(TICK_PERIOD, this::tick);
+  }
+
+  /** The peer port opens before the log does. */
+  private Fitness fitness() {
+    return started ? stepAside.fitness() : Fitness.UNAVAILABLE;
   }
 
   private void handOverIfLogStalls() {

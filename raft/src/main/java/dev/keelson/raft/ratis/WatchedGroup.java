@@ -3,12 +3,14 @@ package dev.keelson.raft.ratis;
 import dev.keelson.raft.leadership.FailureDetector;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
+import dev.keelson.raft.ratis.rpc.Appenders;
 import dev.keelson.raft.wire.Links;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Connects the failure detector to Ratis and the links. */
-record WatchedGroup(Leadership leadership, RatisNode node, Links links) implements FailureDetector.Group {
+record WatchedGroup(Leadership leadership, RatisNode node, Links links, Appenders appenders)
+    implements FailureDetector.Group {
   @Override
   public MemberRole memberRole() {
     return leadership.memberRole();
@@ -27,6 +29,11 @@ record WatchedGroup(Leadership leadership, RatisNode node, Links links) implemen
   @Override
   public CompletableFuture<Boolean> accepts(long memberId) {
     return links.accepts(memberId);
+  }
+
+  @Override
+  public boolean isAside(long memberId) {
+    return appenders.isAside(memberId);
   }
 
   @Override

@@ -18,7 +18,7 @@ public enum Method {
   ASK(6),
   /** The leader's state, in many parts. */
   CHECKPOINT(7),
-  /** An empty request that measures the round-trip time. */
+  /** Measures the round-trip time. With one byte, it queries the member's fitness; earlier releases echo that. */
   PROBE(8),
   /** Whether the member that asks has taken part before. */
   REMEMBER(9);

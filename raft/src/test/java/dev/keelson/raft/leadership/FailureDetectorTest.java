@@ -163,6 +163,11 @@ final class FailureDetectorTest implements FailureDetector.Group {
   }
 
   @Override
+  public boolean isAside(long memberId) {
+    return false;
+  }
+
+  @Override
   public void campaign() {
     campaigns.add(nanos.get() / MILLI);
   }

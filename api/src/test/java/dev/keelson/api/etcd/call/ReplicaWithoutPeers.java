@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.call;
 
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.MemberLoss;
+import dev.keelson.raft.Participation;
 import dev.keelson.raft.PeerFigures;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.model.Member;
@@ -48,6 +49,17 @@ public abstract class ReplicaWithoutPeers implements Replica {
   @Override
   public void onLostMembers(Consumer<Map<Long, MemberLoss>> listener) {
     listener.accept(Map.of());
+  }
+
+  @Override
+  public void avoidLeadership() {}
+
+  @Override
+  public void reportDisk(boolean isShort, boolean hasAlarm) {}
+
+  @Override
+  public Participation participation() {
+    return Participation.NEEDED;
   }
 
   @Override

@@ -183,6 +183,12 @@ public final class Appenders implements Heartbeats {
     loop.post(task);
   }
 
+  /** Whether that follower refuses entries because it is short of disk space. */
+  public boolean isAside(long memberId) {
+    PeerAppender appender = current.get(MemberIds.of(memberId));
+    return appender != null && appender.isAside();
+  }
+
   /** The lowest index that a reachable follower lacks. */
   public long needed() {
     return current.values().stream()

@@ -62,6 +62,9 @@ final class PeerAppender extends LogAppenderBase {
   private long nextCall = 1;
   private volatile boolean offering;
 
+  /** The follower has stepped aside: it gets only heartbeats, until it accepts one. */
+  private volatile boolean aside;
+
   PeerAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower, Link link, Appenders appenders) {
     super(division, state, follower);
     term = division.getInfo().getCurrentTerm();
@@ -97,7 +100,9 @@ final class PeerAppender extends LogAppenderBase {
     append(true); // informs the follower about the leader
     while (isRunning()) {
       boolean pause = !link.isUsable();
-      if (!pause && shouldSendAppendEntries()) {
+      if (!pause && aside) {
+        pause = getHeartbeatWaitTimeMs() <= 0 && !append(true);
+      } else if (!pause && shouldSendAppendEntries()) {
         TermIndex first = checkpointNeededBefore();
         if (first != null) {
           offering = true;
@@ -140,7 +145,7 @@ final class PeerAppender extends LogAppenderBase {
     if (offering) {
       return; // each offer costs the follower an fsync, so the pause after it must not end early
     }
-    boolean entries = hasAppendEntries();
+    boolean entries = !aside && hasAppendEntries();
     if (entries && isNearEnd()) {
       appenders.soon(this::sendNew);
     } else if (entries || getHeartbeatWaitTimeMs() <= 0) {
@@ -160,7 +165,7 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   private synchronized boolean sendNext(LogEntryProto entry, TermIndex previous) {
-    if (getFollower().getNextIndex() != entry.getIndex() || !open.takesEntries() || !link.isUsable() || !mayBeBrief()) {
+    if (getFollower().getNextIndex() != entry.getIndex() || !takesEntries() || !link.isUsable() || !mayBeBrief()) {
       return false;
     }
     AppendEntriesRequestProto request = brief(List.of(entry), previous, nextCall++);
@@ -211,9 +216,13 @@ final class PeerAppender extends LogAppenderBase {
     return isRunning() && getFollower().getLastRpcResponseTime().elapsedTimeMs() < lately.toMillis();
   }
 
+  boolean isAside() {
+    return aside && isRunning();
+  }
+
   /** A heartbeat at once. Any thread. */
   void beat() {
-    if (!isRunning() || !link.isUsable()) {
+    if (aside || !isRunning() || !link.isUsable()) {
       return;
     }
     try {
@@ -322,7 +331,7 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   private synchronized boolean takesEntries() {
-    return open.takesEntries();
+    return !aside && open.takesEntries();
   }
 
   private synchronized boolean append(boolean heartbeat) throws RaftLogIOException {
@@ -354,6 +363,7 @@ final class PeerAppender extends LogAppenderBase {
     Duration patience = count == 0 ? ANSWER_MAX : CONFIRMATION_MAX;
     CompletableFuture<byte[]> _ = link.callOrBreak(Method.APPEND, RaftMessages.payload(request), patience)
         .whenComplete((bytes, lost) -> {
+          aside = AsideGate.isRefusal(lost);
           if (bytes == null) {
             lost(sent);
           } else {

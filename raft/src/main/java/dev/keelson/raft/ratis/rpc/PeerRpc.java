@@ -60,7 +60,7 @@ public final class PeerRpc implements RaftServerRpc {
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
       WatcherReport watchers, ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy,
-      LogFiles files) {
+      LogFiles files, AsideGate aside) {
     public static final String KEY = "keelson.parts";
   }
 
@@ -146,6 +146,7 @@ public final class PeerRpc implements RaftServerRpc {
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    parts.aside.pass();
     return votes.request(request,
         sent -> ask(sent.getServerRequest(), Method.VOTE, sent, RequestVoteReplyProto.parser()));
   }
@@ -190,6 +191,7 @@ public final class PeerRpc implements RaftServerRpc {
       return CompletableFuture.failedFuture(new IOException("this member is starting"));
     }
     try {
+      parts.aside.pass();
       Q request = RaftMessages.parse(parser, bytes);
       return parts.blankMember.isOne()
           ? parts.blankMember.ask(MemberIds.of(RaftPeerId.valueOf(head.apply(request).getRequestorId())))

@@ -1,0 +1,129 @@
+package dev.keelson.raft.leadership;
+
+import dev.keelson.raft.Participation;
+import dev.keelson.raft.RaftStatus;
+import dev.keelson.store.loop.Loop;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives up what other members can do better: a witness hands leadership on, and a member that is short of disk space
+ * also stops replicating. To Raft that is a partition, so a wrong decision can cost time but no data. It sends nothing
+ * while there is nothing to give up. Loop-owned, except where noted.
+ */
+public final class StepAside {
+  private static final Logger LOG = LoggerFactory.getLogger(StepAside.class);
+
+  private final Loop loop;
+  private final Group group;
+  private final long selfId;
+  private final long patienceTurns;
+  private final Map<Long, Fitness> others = new HashMap<>();
+  private final Set<Long> queried = new HashSet<>();
+  private volatile Participation participation = Participation.NORMAL;
+  private boolean isWitness;
+  private boolean isDiskShort;
+  private boolean hasAlarm;
+  private long turnsWithoutMajority;
+  private long turnsUntilHandOver;
+
+  /** This member's view of the others. */
+  public interface Group {
+    RaftStatus status();
+
+    Set<Long> voters();
+
+    /** Fails after an election timeout at most. */
+    CompletableFuture<Fitness> fitness(long memberId);
+
+    CompletableFuture<Void> handOver(Set<Long> voters);
+  }
+
+  /** @param patienceTurns how long an election may take; in turns, so that a stall of this member does not count */
+  public StepAside(Loop loop, Group group, long selfId, long patienceTurns) {
+    this.loop = loop;
+    this.group = group;
+    this.selfId = selfId;
+    this.patienceTurns = patienceTurns;
+  }
+
+  public void avoidLeadership() {
+    isWitness = true;
+  }
+
+  public void reportDisk(boolean isShort, boolean alarm) {
+    isDiskShort = isShort;
+    hasAlarm = alarm;
+  }
+
+  /** Any thread. */
+  public Participation participation() {
+    return participation;
+  }
+
+  public Fitness fitness() {
+    if (group.status().leaderId() == 0 || participation == Participation.ASIDE) {
+      return Fitness.UNAVAILABLE;
+    }
+    if (isWitness) {
+      return isDiskShort ? Fitness.UNAVAILABLE : Fitness.WITNESS;
+    }
+    return isDiskShort ? Fitness.DISK_SHORT : Fitness.READY;
+  }
+
+  /** Must be called regularly. */
+  public void turn() {
+    loop.assertOwned();
+    Set<Long> voters = group.voters();
+    boolean leads = group.status().leaderId() == selfId;
+    boolean yields = isDiskShort || (isWitness && leads);
+    others.keySet().removeIf(id -> !yields || !voters.contains(id));
+    participation = decide(voters, leads);
+    turnsUntilHandOver = Math.max(0, turnsUntilHandOver - 1);
+    if (yields) {
+      if (leads && turnsUntilHandOver == 0) {
+        handOver();
+      }
+      voters.stream().filter(id -> id != selfId).forEach(this::query);
+    }
+  }
+
+  private Participation decide(Set<Long> voters, boolean leads) {
+    boolean isSpare = Fitness.suffice(others.values(), voters.size());
+    turnsWithoutMajority = isDiskShort && !isSpare ? turnsWithoutMajority + 1 : 0;
+    if ((voters.contains(selfId) && voters.size() < 3) || turnsWithoutMajority > patienceTurns) {
+      return Participation.NEEDED;
+    }
+    if (!isDiskShort) {
+      return Participation.NORMAL;
+    }
+    if (isSpare || participation == Participation.ASIDE) {
+      return leads || hasAlarm ? Participation.LEAVING : Participation.ASIDE;
+    }
+    return participation;
+  }
+
+  /** Writes wait during a transfer, so one that has failed is not repeated at once. */
+  private void handOver() {
+    Set<Long> successors = Fitness.successors(others, isWitness);
+    if (!successors.isEmpty()) {
+      turnsUntilHandOver = patienceTurns;
+      LOG.info("transferring leadership, because this member is {}", isWitness ? "a witness" : "short of disk space");
+      var _ = group.handOver(successors);
+    }
+  }
+
+  private void query(long id) {
+    if (queried.add(id)) {
+      loop.deliver(group.fitness(id), (fitness, _) -> {
+        queried.remove(id);
+        others.put(id, fitness == null ? Fitness.UNAVAILABLE : fitness);
+      });
+    }
+  }
+}
