@@ -14,12 +14,14 @@ import dev.keelson.api.etcd.lease.LeaseService;
 import dev.keelson.api.etcd.lease.LeaseSettings;
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.maintenance.MaintenanceService;
+import dev.keelson.api.etcd.quota.DiskWatch;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.api.etcd.quota.SpaceMeter;
 import dev.keelson.api.etcd.recipe.ElectionService;
 import dev.keelson.api.etcd.recipe.LockService;
 import dev.keelson.api.etcd.watch.WatchService;
+import dev.keelson.raft.Participation;
 import dev.keelson.serving.grpc.InProcessCalls;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
@@ -42,6 +44,7 @@ final class Services implements AutoCloseable {
   private final List<ServerServiceDefinition> all;
   private final LocalKv local;
   private final SpaceMeter meter;
+  private final DiskWatch disk;
   private final HealthService health = new HealthService();
 
   /** The objects that follow the replicated state and that services use. */
@@ -58,8 +61,9 @@ final class Services implements AutoCloseable {
     var quota = new Quota(settings.client().quotaBytes());
     var alarm = new Alarm(backend.headers().memberId(), Alarm.Kind.NOSPACE);
     this.meter = new SpaceMeter(store::sizeBytes, disks(directory, settings.member().logDirectory()), upkeep);
+    this.disk = new DiskWatch(upkeep, backend.replica(), alarm, () -> holds(store, alarm), directory, timeout);
     var guard = new SpaceGuard(quota, meter, SpaceGuard.dataBytes(store), () -> holds(store, alarm),
-        SpaceGuard.raising(backend.replica(), backend.headers().memberId(), timeout));
+        () -> backend.replica().participation() == Participation.NEEDED, disk::raise);
     BooleanSupplier leaderKnown = () -> backend.replica().status().leaderId() != 0;
     var leaderLoss = new LeaderLoss(upkeep, leaderKnown, electionTimeout);
     var random = new Random();
@@ -102,8 +106,12 @@ final class Services implements AutoCloseable {
     return local;
   }
 
+  DiskWatch disk() {
+    return disk;
+  }
+
   void start() {
-    meter.start();
+    meter.start(disk::turn);
   }
 
   /** Reports "not serving" to health watchers before their connections are closed. */

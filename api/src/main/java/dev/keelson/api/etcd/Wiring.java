@@ -193,7 +193,7 @@ final class Wiring {
     Optional<HttpHandler> guardedV2 =
         settings.features().v2() ? Optional.of(callChecks.recovery().guarding(v2)) : Optional.empty();
     Gateway gateway = gateway(services, operations, readers);
-    var members = new LocalMembers(backend, changes);
+    var members = new LocalMembers(backend, changes, services.disk());
     var routes = new StoreRoutes(backend, auth.logins(), gateway, guardedV2, all.hub, members, reports);
     HttpServer server =
         ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes), browserRules());

@@ -77,6 +77,7 @@ public enum EtcdError {
   NO_LEADER(Status.Code.UNAVAILABLE, "no leader"),
   NOT_RECOVERED(Status.Code.UNAVAILABLE, "this member was not stopped cleanly and may lack acknowledged writes until"
       + " it has a leader: start a majority of the members, or, if they are lost, this one with --force-new-cluster"),
+  STEPPED_ASIDE(Status.Code.UNAVAILABLE, "this member has stepped aside until its disk has 256 MiB free"),
   NOT_LEADER(Status.Code.FAILED_PRECONDITION, "not leader"),
   LEADER_CHANGED(Status.Code.UNAVAILABLE, "leader changed"),
   BAD_LEADER_TRANSFEREE(Status.Code.FAILED_PRECONDITION, "bad leader transferee"),

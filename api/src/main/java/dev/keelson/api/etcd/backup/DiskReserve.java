@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** Aborts a snapshot before it uses the disk space that the member itself needs. One thread. */
 final class DiskReserve {
-  /** Twice the free space that client writes need; below that, the NOSPACE alarm is raised. */
+  /** Twice the free space that client writes need; below that, the member steps aside or raises NOSPACE. */
   static final long FREE_BYTES_MIN = 256L << 20;
 
   /** Bytes written between two checks of the free space. */

@@ -25,6 +25,9 @@ record SnapshotSource(long selfId, Store store, Replica replica, Duration timeou
 
   /** Blocks. Throws if the state may be incomplete. */
   View view() throws InterruptedException {
+    if (replica.isAside()) {
+      throw refusal(EtcdError.STEPPED_ASIDE.text());
+    }
     boolean needsMajority = !replica.isRecovered() || !hasServed();
     if (!catchUp(needsMajority && replica.status().leaderId() != 0 ? timeout : CATCH_UP_MAX)) {
       if (!replica.isRecovered()) {

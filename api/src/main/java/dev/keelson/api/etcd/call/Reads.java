@@ -66,6 +66,11 @@ public final class Reads {
 
   /** A client's read. A serializable one fails while this member may lack what it had before a crash. */
   public <A> CompletableFuture<A> read(boolean serializable, Supplier<A> read) {
+    return replica.isAside() ? Unary.refused(EtcdError.STEPPED_ASIDE) : probe(serializable, read);
+  }
+
+  /** The same for a health check. A member that has stepped aside is alive: a restart would not help it. */
+  public <A> CompletableFuture<A> probe(boolean serializable, Supplier<A> read) {
     if (serializable && !replica.isRecovered()) {
       return Unary.refused(EtcdError.NOT_RECOVERED);
     }

@@ -15,7 +15,8 @@ import java.util.Set;
 
 /**
  * Rejects calls that this member answers from its own state while that may {@linkplain Replica#isRecovered lack} writes
- * from before a crash. Serializable reads of the v3 API are checked by {@link Reads#read}.
+ * from before a crash, or while it has stepped aside. Serializable reads of the v3 API are checked by
+ * {@link Reads#read}.
  */
 public record RecoveryRequired(Replica replica) implements ServerInterceptor {
   private static final Set<String> LOCAL_READS = Set.of(
@@ -24,16 +25,11 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
       MaintenanceGrpc.getHashMethod().getFullMethodName(),
       MaintenanceGrpc.getHashKVMethod().getFullMethodName());
 
-  /** As when a request of the v2 API times out. */
-  private static final byte[] V2_ERROR = Texts.bytes(
-      "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\""
-          + EtcdError.NOT_RECOVERED.text() + "\",\"index\":0}\n");
-
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (!replica.isRecovered() && LOCAL_READS.contains(call.getMethodDescriptor().getFullMethodName())) {
-      call.close(EtcdError.NOT_RECOVERED.status(), new Metadata());
+    if (isOutdated() && LOCAL_READS.contains(call.getMethodDescriptor().getFullMethodName())) {
+      call.close(error().status(), new Metadata());
       return new ServerCall.Listener<>() {};
     }
     return next.startCall(call, headers);
@@ -42,12 +38,26 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
   /** The same for the v2 API, where all reads but those of statistics come from the state. */
   public HttpHandler guarding(HttpHandler v2) {
     return call -> {
-      if (!replica.isRecovered() && Set.of("GET", "HEAD").contains(call.method())
+      if (isOutdated() && Set.of("GET", "HEAD").contains(call.method())
           && !call.pathOctets().startsWith("/v2/stats/")) {
-        call.respond(500, "application/json", V2_ERROR);
+        call.respond(500, "application/json", v2Error());
       } else {
         v2.handle(call);
       }
     };
+  }
+
+  private boolean isOutdated() {
+    return replica.isAside() || !replica.isRecovered();
+  }
+
+  private EtcdError error() {
+    return replica.isAside() ? EtcdError.STEPPED_ASIDE : EtcdError.NOT_RECOVERED;
+  }
+
+  /** As when a request of the v2 API times out. */
+  private byte[] v2Error() {
+    return Texts.bytes(
+        "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"" + error().text() + "\",\"index\":0}\n");
   }
 }

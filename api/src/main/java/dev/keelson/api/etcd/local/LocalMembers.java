@@ -5,9 +5,11 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.cluster.ClusterService;
 import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.cluster.Outcome;
+import dev.keelson.api.etcd.quota.DiskWatch;
 import dev.keelson.raft.MemberLoss;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -20,10 +22,12 @@ import java.util.stream.Collectors;
 public final class LocalMembers {
   private final Backend backend;
   private final MemberChanges changes;
+  private final DiskWatch disk;
 
-  public LocalMembers(Backend backend, MemberChanges changes) {
+  public LocalMembers(Backend backend, MemberChanges changes, DiskWatch disk) {
     this.backend = backend;
     this.changes = changes;
+    this.disk = disk;
   }
 
   public long selfId() {
@@ -53,11 +57,35 @@ public final class LocalMembers {
 
   /**
    * Calls {@code listener} with the voters that this member has lost as the leader, soon and after each change: true
-   * for one that is down, false for one that hangs. The listener must not block.
+   * for one that is down or has stepped aside, false for one that hangs. The listener must not block.
    */
   public void onLost(Consumer<Map<Long, Boolean>> listener) {
     backend.replica().onLostMembers(lost -> listener.accept(lost.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue() == MemberLoss.DOWN))));
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue() != MemberLoss.HUNG))));
+  }
+
+  /** As {@link #onLost}, but only with those that have stepped aside. */
+  public void onAside(Consumer<Set<Long>> listener) {
+    backend.replica().onLostMembers(lost -> listener.accept(
+        lost.keySet().stream().filter(id -> lost.get(id) == MemberLoss.ASIDE).collect(Collectors.toSet())));
+  }
+
+  public void onOwnDisk(DiskWatch.Listener listener) {
+    disk.listen(listener);
+  }
+
+  /** Whether this member has stepped aside, because it is short of disk space. */
+  public boolean isAside() {
+    return backend.replica().isAside();
+  }
+
+  public boolean leads() {
+    return backend.replica().status().leads();
+  }
+
+  /** From now on, this member hands leadership on whenever it gets it. */
+  public void avoidLeadership() {
+    backend.replica().avoidLeadership();
   }
 
   /** Gives the new learner's id. {@code peerUrls} are valid and sorted. */

@@ -49,6 +49,9 @@ final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
     if (raft.leaderId() == 0) {
       response.addErrors(EtcdError.NO_LEADER.text());
     }
+    if (replica.isAside()) {
+      response.addErrors(EtcdError.STEPPED_ASIDE.text());
+    }
     if (!replica.isRecovered()) {
       response.addErrors(EtcdError.NOT_RECOVERED.text());
     }

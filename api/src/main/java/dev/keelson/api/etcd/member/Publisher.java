@@ -65,10 +65,12 @@ public final class Publisher {
     if (failure.getCause() instanceof ReplicationException cause && cause.kind() == ReplicationException.Kind.STOPPED) {
       return CompletableFuture.failedFuture(cause);
     }
-    LOG.atWarn()
-        .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
-        .addKeyValue("error", String.valueOf(failure.getMessage()))
-        .log("failed to publish local member to cluster through raft");
+    if (!replica.isAside()) { // then each attempt fails at once, and the log would fill the rest of the disk
+      LOG.atWarn()
+          .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
+          .addKeyValue("error", String.valueOf(failure.getMessage()))
+          .log("failed to publish local member to cluster through raft");
+    }
     return CompletableFuture.runAsync(() -> {}, later)
         .thenCompose(_ -> publish(announcement.name(), announcement.clientUrls()));
   }

@@ -46,7 +46,7 @@ final class Checks {
 
   /** Whether a key can be read: at this member alone, or with the consent of a majority. */
   CompletableFuture<Optional<String>> read(boolean serializable) {
-    return reads.read(serializable, this::readOne)
+    return reads.probe(serializable, this::readOne)
         .handle((_, failure) -> failure == null ? Optional.empty() : Optional.of(text(failure)));
   }
 

@@ -1,15 +1,12 @@
 package dev.keelson.api.etcd.quota;
 
 import dev.keelson.api.etcd.answer.EtcdError;
-import dev.keelson.raft.Replica;
 import dev.keelson.store.Store;
-import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.model.Alarm;
 import io.grpc.StatusRuntimeException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -19,8 +16,8 @@ import org.slf4j.LoggerFactory;
 public final class SpaceGuard {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
 
-  private static final String DISK_SHORT = "the disk of this member has less than 128 MiB left: free some space, then"
-      + " run 'keelson-etcdctl alarm disarm'";
+  private static final String DISK_SHORT = "the disk of this member has less than 128 MiB left: free some space;"
+      + " writes resume at 256 MiB";
 
   private static final String HISTORY_TOO_LONG = "not enough disk space on this member to delete so many keys: deleted"
       + " keys are copied to the history, where they stay until compaction; delete fewer at a time, and"
@@ -33,31 +30,33 @@ public final class SpaceGuard {
   private final Supplier<Space> space;
   private final LongSupplier dataBytes;
   private final BooleanSupplier alarmRaised;
-  private final Supplier<CompletableFuture<Reply>> raiseAlarm;
+  private final BooleanSupplier isNeeded;
+  private final Function<Boolean, CompletableFuture<Reply>> raiseAlarm;
+
+  /** The cause of the last refusal. Space that returns just after it must not make it look like the quota's. */
+  private volatile boolean refusedForDisk;
 
   /**
    * Guards one member's space.
    *
    * @param dataBytes what live data and history take; asked only when the files exceed the quota
    * @param alarmRaised whether this member's NOSPACE alarm already holds; asked only when something does not fit
+   * @param isNeeded whether this member cannot step aside
+   * @param raiseAlarm is told whether the cause is the disk
    */
   public SpaceGuard(
       Quota quota,
       Supplier<Space> space,
       LongSupplier dataBytes,
       BooleanSupplier alarmRaised,
-      Supplier<CompletableFuture<Reply>> raiseAlarm) {
+      BooleanSupplier isNeeded,
+      Function<Boolean, CompletableFuture<Reply>> raiseAlarm) {
     this.quota = quota;
     this.space = space;
     this.dataBytes = dataBytes;
     this.alarmRaised = alarmRaised;
+    this.isNeeded = isNeeded;
     this.raiseAlarm = raiseAlarm;
-  }
-
-  /** How the alarm of member {@code memberId} is raised: through the log, so that every member holds it. */
-  public static Supplier<CompletableFuture<Reply>> raising(Replica replica, long memberId, Duration timeout) {
-    var command = new Command.RaiseAlarm(new Alarm(memberId, Alarm.Kind.NOSPACE));
-    return () -> replica.propose(command, timeout);
   }
 
   /**
@@ -68,15 +67,23 @@ public final class SpaceGuard {
     return () -> store.isCompacting() ? 0 : store.dataBytes();
   }
 
-  /** The smaller of two sizes counts: files are compressed, but they also have rows that wait to be dropped. */
   public boolean allows(long cost) {
     Space now = space.get();
+    boolean fits = fits(cost, now);
+    if (!fits) {
+      refusedForDisk = Quota.isDiskShort(now);
+    }
+    return fits;
+  }
+
+  /** The smaller of two sizes counts: files are compressed, but they also have rows that wait to be dropped. */
+  private boolean fits(long cost, Space now) {
     return quota.allows(cost, now) || quota.allows(cost, new Space(dataBytes.getAsLong(), now.diskFreeBytes()));
   }
 
   /** Whether a quarter of the quota would still be free after a write of that cost. */
   public boolean hasSpare(long cost) {
-    return allows(cost + quota.effectiveBytes() / 4);
+    return fits(cost + quota.effectiveBytes() / 4, space.get());
   }
 
   /** Whether this member's disk is too full for writes, whatever the quota says. */
@@ -113,12 +120,17 @@ public final class SpaceGuard {
     if (alarmRaised.getAsBoolean()) {
       return CompletableFuture.failedFuture(refusal());
     }
+    boolean forDisk = refusedForDisk;
+    if (forDisk && !isNeeded.getAsBoolean()) {
+      return CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception()); // clients then try another member
+    }
     LOG.atWarn().addKeyValue("quota-size-bytes", quota.effectiveBytes())
         .addKeyValue("stored-bytes", space.get().storedBytes())
         .addKeyValue("data-bytes", dataBytes.getAsLong())
         .addKeyValue("disk-free-bytes", space.get().diskFreeBytes())
-        .log("alarm NOSPACE is raised: free space, compact, and disarm the alarm to write again");
-    return raiseAlarm.get().handle((_, _) -> {
+        .log(forDisk ? "alarm NOSPACE is raised: " + DISK_SHORT
+            : "alarm NOSPACE is raised: free space, compact, and disarm the alarm to write again");
+    return raiseAlarm.apply(forDisk).handle((_, _) -> {
       throw refusal();
     });
   }

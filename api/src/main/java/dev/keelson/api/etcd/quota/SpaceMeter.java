@@ -6,6 +6,7 @@ import java.nio.file.FileStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -27,13 +28,15 @@ public final class SpaceMeter implements Supplier<Space> {
     this.last = new AtomicReference<>(new Space(storedBytes.getAsLong(), freeBytes()));
   }
 
-  public void start() {
-    loop.post(this::measure);
+  /** Passes each measurement to the listener, on the loop. */
+  public void start(Consumer<Space> listener) {
+    loop.post(() -> measure(listener));
   }
 
-  private void measure() {
+  private void measure(Consumer<Space> listener) {
     last.set(new Space(storedBytes.getAsLong(), diskFreeBytes()));
-    loop.after(PERIOD, this::measure);
+    listener.accept(get());
+    loop.after(PERIOD, () -> measure(listener));
   }
 
   private long diskFreeBytes() {

@@ -80,7 +80,7 @@ class DeletionCheckTest {
         new Proposals(replica, TIMEOUT, 1 << 20, new RequestMetrics()),
         new Headers(7, 8, () -> 3), new WorkMetrics());
     var space = new SpaceGuard(new Quota(-1), () -> new Space(1L << 30, freeBytes.get()), () -> 0, () -> true,
-        () -> CompletableFuture.completedFuture(null));
+        () -> true, _ -> CompletableFuture.completedFuture(null));
     service = KvService.define(backend, space, 128);
     var hub = new WatchHub(
         new DirectLoop(), WatchOrigin.of(store), Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);

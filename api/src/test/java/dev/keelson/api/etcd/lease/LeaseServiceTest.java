@@ -86,7 +86,7 @@ class LeaseServiceTest {
         work);
     var space = new SpaceGuard(
         new Quota(-1), () -> new Space(0, Long.MAX_VALUE), () -> 0, () -> true,
-        () -> CompletableFuture.completedFuture(null));
+        () -> true, _ -> CompletableFuture.completedFuture(null));
     var leaderLoss = new LeaderLoss(loop, () -> replica.status().leads(), Duration.ofSeconds(1));
     service = LeaseService.define(backend, space, leaderLoss, SETTINGS, keeper, () -> -77,
         (_, _) -> _ -> CompletableFuture.allOf());

@@ -42,7 +42,7 @@ class LocalKvTest {
           new Proposals(replica, TIMEOUT, 1 << 20, new RequestMetrics()), new Headers(7, 8, () -> 3),
           new WorkMetrics());
       var space = new SpaceGuard(new Quota(-1), () -> new Space(1L << 30, 1L << 30), () -> 0, () -> true,
-          () -> CompletableFuture.completedFuture(null));
+          () -> true, _ -> CompletableFuture.completedFuture(null));
       var hub = new WatchHub(
           new DirectLoop(), WatchOrigin.of(store), Runnable::run, new SplittableRandom(1), WatchSettings.DEFAULT);
       var local = new LocalKv(backend, space, hub, () -> 1);

@@ -25,7 +25,7 @@ class QuotaTest {
   void files_beyond_the_quota_refuse_nothing_while_the_data_fits() {
     var dataBytes = new AtomicLong(100);
     var guard = new SpaceGuard(new Quota(1_000), () -> new Space(5_000, Long.MAX_VALUE), dataBytes::get, () -> false,
-        () -> CompletableFuture.completedFuture(null));
+        () -> true, _ -> CompletableFuture.completedFuture(null));
     assertTrue(guard.allows(300));
     dataBytes.set(800);
     assertFalse(guard.allows(300));
@@ -81,7 +81,7 @@ class QuotaTest {
   @Test
   void the_alarm_is_raised_once() {
     var raised = new AtomicInteger();
-    var guard = new SpaceGuard(new Quota(1), () -> ROOMY, () -> 1, () -> raised.get() > 0, () -> {
+    var guard = new SpaceGuard(new Quota(1), () -> ROOMY, () -> 1, () -> raised.get() > 0, () -> true, _ -> {
       raised.incrementAndGet();
       return CompletableFuture.completedFuture(new Reply.Done(1));
     });
@@ -97,10 +97,21 @@ class QuotaTest {
   @Test
   void a_refusal_says_when_it_is_the_disk_that_is_full() {
     var guard = new SpaceGuard(new Quota(0), () -> new Space(0, 1), () -> 0, () -> true,
-        () -> CompletableFuture.completedFuture(new Reply.Done(1)));
+        () -> true, _ -> CompletableFuture.completedFuture(new Reply.Done(1)));
     var refused = assertThrows(CompletionException.class, () -> guard.refuse().join());
     var text = String.valueOf(Errors.status(refused).getDescription());
     assertTrue(text.startsWith(EtcdError.NO_SPACE.text()) && text.contains("disk"), text);
+  }
+
+  @Test
+  void a_member_that_can_step_aside_raises_no_alarm_even_if_space_returns_meanwhile() {
+    var free = new AtomicLong(1);
+    var guard = new SpaceGuard(new Quota(0), () -> new Space(0, free.get()), () -> 0, () -> false, () -> false,
+        _ -> CompletableFuture.completedFuture(new Reply.Done(1)));
+    assertFalse(guard.allows(1));
+    free.set(Long.MAX_VALUE);
+    var refused = assertThrows(CompletionException.class, () -> guard.refuse().join());
+    assertEquals(EtcdError.NO_LEADER.text(), Errors.status(refused).getDescription());
   }
 
   private static PutRequest put(int valueBytes) {
