@@ -49,6 +49,11 @@ public final class Refusal extends RuntimeException {
     return continueToken;
   }
 
+  /** Whether the store has refused a write for lack of space. As in Kubernetes, only the message says so. */
+  public boolean isStoreFull() {
+    return text().contains("etcdserver: mvcc: database space exceeded");
+  }
+
   public Reason reason() {
     return reason;
   }

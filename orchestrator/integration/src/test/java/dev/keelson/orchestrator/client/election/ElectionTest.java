@@ -12,6 +12,9 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.status.Details;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.local.StoreFence;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
@@ -181,6 +184,41 @@ class ElectionTest {
     assertEquals(ElectionTimes.USUAL, takeover.times(ElectionTimes.USUAL));
   }
 
+  @Test
+  void while_the_store_is_full_the_holder_goes_on_or_the_stores_leader_stands_in() {
+    var servers = new FakeServers("b");
+    var takeover = Takeover.whenDown(servers);
+    var held = Lease.of(lease("a/first", "first"));
+    assertTrue(takeover.leadsWhileStoreIsFull(held, "first", "first", Instant.EPOCH));
+    assertFalse(takeover.leadsWhileStoreIsFull(held, "first", "second", Instant.EPOCH));
+    assertFalse(takeover.leadsWhileStoreIsFull(Lease.empty(), "", "second", Instant.EPOCH));
+    servers.report("a", Servers.State.DOWN);
+    assertTrue(takeover.leadsWhileStoreIsFull(held, "first", "second", Instant.EPOCH));
+    assertTrue(takeover.leadsWhileStoreIsFull(Lease.empty(), "", "second", Instant.EPOCH));
+    assertFalse(Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"))
+        .leadsWhileStoreIsFull(held, "first", "first", Instant.EPOCH));
+  }
+
+  @Test
+  void a_candidate_leads_a_full_store_without_writing_the_lease() throws Exception {
+    try (var api = LiveApi.start(directory)) {
+      var full = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
+          (_, method, arguments) -> {
+            if (method.getName().equals("create")) {
+              throw new Refusal(Reason.UNKNOWN, "etcdserver: mvcc: database space exceeded", Details.NONE);
+            }
+            return method.invoke(api.admin(), arguments);
+          });
+      var servers = new FakeServers("b");
+      servers.report("a", Servers.State.NOT_LOST);
+      var candidate = new Candidate(KEY, "b", QUICK, Takeover.whenDown(servers));
+      try (var _ = Election.start(full, candidate, () -> Instant.EPOCH, () -> work("b"))) {
+        assertEquals("b leads", next());
+        assertTrue(api.admin().find(Lease.TYPE, KEY).isEmpty());
+      }
+    }
+  }
+
   private static ObjectNode lease(String annotation, String holder) {
     return Yaml.object("""
         metadata: {name: work, annotations: {keelson.dev/holder-server: %s}}
@@ -207,6 +245,11 @@ class ElectionTest {
     @Override
     public boolean isAlone() {
       return states.isEmpty();
+    }
+
+    @Override
+    public boolean leadsStore() {
+      return !states.isEmpty();
     }
 
     @Override

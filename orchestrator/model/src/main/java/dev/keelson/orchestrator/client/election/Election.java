@@ -44,6 +44,8 @@ public final class Election implements AutoCloseable {
   private final Semaphore news = new Semaphore(0);
   private ElectionTimes granted; // the times with which the lease was written last
   private boolean isWatching;
+  private boolean isStoreFull; // a write of this round was refused for that reason
+  private boolean leadsUnwritten;
   private Duration standbyPause = Duration.ZERO;
   private Optional<AutoCloseable> leading = Optional.empty();
   private Instant renewed = Instant.MIN;
@@ -138,7 +140,10 @@ public final class Election implements AutoCloseable {
     }
     standbyPause = terms.retry();
     var began = clock.instant();
-    boolean held = renew() || hold();
+    isStoreFull = false;
+    boolean written = renew() || hold();
+    leadsUnwritten = !written && isStoreFull && mayLeadUnwritten();
+    boolean held = written || leadsUnwritten;
     if (held && isOver(began, granted.renewDeadline())) {
       return Duration.ZERO; // the response is so late that another candidate may have the lease by now
     }
@@ -172,6 +177,17 @@ public final class Election implements AutoCloseable {
     }
   }
 
+  /** The read is linearizable, so it also proves that this server is in contact with a majority. */
+  private boolean mayLeadUnwritten() {
+    try {
+      var lease = client.find(Lease.TYPE, key).orElseGet(Lease::empty);
+      return takeover.leadsWhileStoreIsFull(lease, holder(lease), identity, clock.instant());
+    } catch (Refusal | Unreachable failed) {
+      LOG.debug("{}: {}", key, failed.getMessage());
+      return false;
+    }
+  }
+
   private boolean isOver(Instant since, Duration time) {
     return since.equals(Instant.MIN) || !clock.instant().isBefore(since.plus(time));
   }
@@ -189,7 +205,7 @@ public final class Election implements AutoCloseable {
       if (holder.equals(identity)) {
         return leading.isPresent() ? write(lease, false) : takeover.acquire(() -> write(lease, false));
       }
-      if (leading.isPresent()) {
+      if (leading.isPresent() && !leadsUnwritten) {
         stepBack(holder + " holds the lease");
         return false;
       }
@@ -270,6 +286,7 @@ public final class Election implements AutoCloseable {
       granted = times;
       return true;
     } catch (Refusal lost) {
+      isStoreFull = lost.isStoreFull();
       LOG.debug("{}: {}", key, lost.text());
       return false;
     }
@@ -287,6 +304,7 @@ public final class Election implements AutoCloseable {
       granted = terms;
       return true;
     } catch (Refusal lost) {
+      isStoreFull = lost.isStoreFull();
       LOG.debug("{}: {}", key, lost.text());
       return false;
     }

@@ -8,7 +8,7 @@ public interface Servers {
     NOT_LOST,
     /** Its process exists, but has not responded for seconds. */
     HUNG,
-    /** Its process or machine is gone, or is cut off from the majority. */
+    /** Its process or machine is gone, or it is cut off from the majority, or short of disk space. */
     DOWN
   }
 
@@ -17,6 +17,9 @@ public interface Servers {
 
   /** Whether the cluster has no other server. May block. */
   boolean isAlone();
+
+  /** Whether this server's member leads the store. */
+  boolean leadsStore();
 
   State stateOf(String server);
 

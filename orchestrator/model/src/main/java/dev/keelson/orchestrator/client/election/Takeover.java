@@ -85,6 +85,15 @@ public final class Takeover {
     };
   }
 
+  /**
+   * Whether this candidate does the work while a full store lets nobody write the Lease. The holder goes on, and the
+   * server of the store's leader stands in if there is none or it is down. Work that consists of writes stops.
+   */
+  boolean leadsWhileStoreIsFull(Lease lease, String holder, String identity, Instant now) {
+    return fence.isEmpty() && servers.isPresent()
+        && (holder.isEmpty() ? servers.get().leadsStore() : holder.equals(identity) || isDue(lease, holder, now));
+  }
+
   /** This candidate has taken the Lease from another holder, or has lost it. */
   void changedHands(Instant now) {
     patientUntil = now.plus(BACKOFF);

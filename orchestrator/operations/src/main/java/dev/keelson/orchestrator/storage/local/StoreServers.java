@@ -43,6 +43,11 @@ public final class StoreServers implements Servers {
   }
 
   @Override
+  public boolean leadsStore() {
+    return members.leads();
+  }
+
+  @Override
   public State stateOf(String server) {
     return lost.getOrDefault(server, State.NOT_LOST);
   }
