@@ -3,13 +3,17 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Operation;
+import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
+import dev.keelson.orchestrator.status.Details;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.Trees;
 import dev.keelson.orchestrator.verb.DeleteRequest.Propagation;
 import java.time.Instant;
@@ -82,7 +86,28 @@ public final class Deletion {
     if (write.dryRun() || Trees.same(object, old)) {
       return Optional.of(new Outcome(object, false));
     }
-    return objects.replace(object, old, write.author()).map(stored -> new Outcome(stored, false));
+    try {
+      return objects.replace(object, old, write.author()).map(stored -> new Outcome(stored, false));
+    } catch (Refusal refused) {
+      if (!refused.isStoreFull() || !write.resource().has(Trait.GRACEFUL) || !Metadata.finalizers(object).isEmpty()) {
+        throw refused;
+      }
+      return once(write, objects, withoutGrace(Pod.of(object), refused), old);
+    }
+  }
+
+  /**
+   * A full store takes deletes, but not the write that marks a pod. The pod is removed at once, and its node stops it
+   * afterwards. That is unsafe for a pod that must have stopped before its replacement starts.
+   */
+  private static ObjectNode withoutGrace(Pod pod, Refusal full) {
+    if (Fencing.isRequested(pod)
+        || pod.metadata().ownerReferences().stream().anyMatch(owner -> owner.kind().equals("StatefulSet"))) {
+      throw new Refusal(full.reason(), full.text() + "; this pod must stop before it is replaced: free space first, or"
+          + " delete it with --force", Details.NONE);
+    }
+    pod.editMetadata().setDeletionGracePeriodSeconds(0L);
+    return pod.tree();
   }
 
   private Optional<ObjectNode> removed(Write write, ObjectRegistry objects, ObjectNode old) {
