@@ -100,7 +100,7 @@ function Tile({member, isSelf, duties}: {member: Member; isSelf: boolean; duties
       <strong class="truncate" title={name}>{name}</strong>
       <span class="muted small truncate grow" title={isSelf ? 'This server serves the page.' : address}>{address}</span>
       <Badge tone={tone === 'good' ? 'neutral' : tone}>
-        {role}{(state === 'lagging' || state === 'starting') && `, ${state}`}
+        {role}{(state === 'lagging' || state === 'starting' || state === 'disk full') && `, ${state}`}
       </Badge>
     </div>
     <dl class="member-figures small">

@@ -6,7 +6,7 @@ export interface Member {
   name: string;
   id: string;
   role: 'leader' | 'follower' | 'learner' | 'witness';
-  state: 'healthy' | 'unreachable' | 'no quorum' | 'lagging' | 'starting';
+  state: 'healthy' | 'unreachable' | 'no quorum' | 'lagging' | 'starting' | 'disk full';
   address: string;
   term: number | null;
   revision: number | null;

@@ -32,6 +32,7 @@ final class ApiHandler implements HttpHandler {
   private final Executor threads;
   private final InstantSource clock;
   private final Auditor auditor;
+  private final Suspension suspension;
 
   /**
    * Serves on threads.
@@ -48,6 +49,11 @@ final class ApiHandler implements HttpHandler {
     this.threads = threads;
     this.clock = clock;
     this.auditor = auditor;
+    this.suspension = new Suspension(clock);
+  }
+
+  Suspension suspension() {
+    return suspension;
   }
 
   @Override
@@ -89,6 +95,9 @@ final class ApiHandler implements HttpHandler {
   }
 
   private User authenticate(HttpCall http, RequestInfo info) {
+    if (info.target().isPresent()) {
+      suspension.check();
+    }
     var user = gate.authenticate(http, info);
     if (!user.equals(User.ANONYMOUS)) {
       http.authenticated();

@@ -92,6 +92,11 @@ public final class HttpServer implements AutoCloseable {
     connections.forEach(ConnectionTracker::hangUp);
   }
 
+  /** Drains the present connections, but accepts new ones. Does not wait. */
+  public void disconnectClients(Duration grace) {
+    Loops.fire(connections, new Drain(grace));
+  }
+
   /** Drains the connections, and ends the server's threads. */
   public void close(Duration grace) {
     socketFiles().forEach(SocketFile::remove);

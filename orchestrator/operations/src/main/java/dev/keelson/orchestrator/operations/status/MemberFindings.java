@@ -31,7 +31,7 @@ public final class MemberFindings {
     var id = members.stream().map(ClusterMember::report).filter(each -> !each.path("leader").asText().isEmpty())
         .max(Comparator.comparingLong(each -> each.path("term").asLong())).orElse(own).path("leader").asText();
     this.leader = members.stream()
-        .filter(member -> (view.hasQuorum() || view.isSlow()) && member.id().equals(id)).findFirst();
+        .filter(member -> (view.hasQuorum() || view.isSlow() || isOwnAside()) && member.id().equals(id)).findFirst();
   }
 
   public static void add(Report report, ServerView view) {
@@ -41,7 +41,9 @@ public final class MemberFindings {
   private void add() {
     report.document().put("server", view.url());
     leader.ifPresent(member -> report.document().put("leader", member.name()));
-    if (view.isSlow()) {
+    if (isOwnAside()) {
+      degraded("This server has no current data; ask another one for the state of the cluster.");
+    } else if (view.isSlow()) {
       report.problem(Health.UNKNOWN, "The cluster has a leader, but a read timed out; if this lasts, check the servers'"
           + " load, disks and network.");
     } else if (!view.hasQuorum()) {
@@ -61,7 +63,8 @@ public final class MemberFindings {
       var type = alarm.path("type").asText();
       report.list("alarms").addObject().put("member", name).put("type", type);
       report.problem(Health.DEGRADED, "Alarm " + type + " on " + name + ": " + (type.equals("NOSPACE")
-          ? "writes are refused; free disk space or raise the quota" : "replace that member")
+          ? "writes are refused; free disk space (the alarm clears at 256 MiB), or raise the quota"
+          : "replace that member")
           + ", then run \"keelson-etcdctl alarm disarm\".");
     }
   }
@@ -116,7 +119,11 @@ public final class MemberFindings {
           + (view.hasQuorum() ? ", or run \"keelson remove " + member.name() + "\"." : "."));
       return "unreachable";
     }
-    if (!view.hasQuorum() && !view.isSlow()) {
+    if (member.report().path("steppedAside").asBoolean()) {
+      degraded(subject + "has stepped aside, because its disk is nearly full; it returns when 256 MiB are free.");
+      return "disk full";
+    }
+    if (!view.hasQuorum() && !view.isSlow() && !isOwnAside()) {
       return "no quorum";
     }
     if (member.report().isEmpty()) {
@@ -132,6 +139,11 @@ public final class MemberFindings {
       return "starting";
     }
     return "healthy";
+  }
+
+  /** A member steps aside only while the others have a quorum. */
+  private boolean isOwnAside() {
+    return own.path("steppedAside").asBoolean();
   }
 
   private void degraded(String sentence) {

@@ -1,0 +1,54 @@
+package dev.keelson.orchestrator.server;
+
+import dev.keelson.orchestrator.status.Details;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Sends other processes to another server while this one's store is known to be outdated. Otherwise their watches and
+ * cached reads would go on without any change. Health and status pages stay available. Any thread.
+ */
+public final class Suspension {
+  /** A client retries on the same connection, so only a new one can reach another server. */
+  private static final Duration DISCONNECT_PERIOD = Duration.ofSeconds(5);
+
+  private final InstantSource clock;
+  private volatile BooleanSupplier isSuspended = () -> false;
+  private volatile Runnable disconnect = () -> { };
+  private volatile Instant disconnected = Instant.EPOCH;
+
+  Suspension(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Sets the condition, which is evaluated for each request. */
+  public void when(BooleanSupplier condition) {
+    isSuspended = condition;
+  }
+
+  /** Ends watches, and closes each connection after its requests. Does not wait. */
+  public void disconnectClients() {
+    disconnected = clock.instant();
+    disconnect.run();
+  }
+
+  void disconnectWith(Runnable action) {
+    disconnect = action;
+  }
+
+  /** Throws a refusal if the server is suspended. */
+  void check() {
+    if (!isSuspended.getAsBoolean()) {
+      return;
+    }
+    if (Duration.between(disconnected, clock.instant()).abs().compareTo(DISCONNECT_PERIOD) > 0) {
+      disconnectClients();
+    }
+    throw new Refusal(Reason.SERVICE_UNAVAILABLE, "this server has stepped aside, because it is short of disk space;"
+        + " use another server, or free space until it has 256 MiB", Details.NONE.retryAfter(1));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.keelson.orchestrator.operations.status;
+
+import dev.keelson.api.etcd.local.LocalMembers;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.server.ApiServer;
+import java.time.InstantSource;
+import java.util.Set;
+
+/** A server's part when a member is short of disk space: it sends clients elsewhere, and records the events. */
+public final class DiskShortage {
+  private final LocalMembers members;
+  private final ServerEvents events;
+  private Set<Long> aside = Set.of(); // owned by the replica's loop
+
+  private DiskShortage(LocalMembers members, ServerEvents events) {
+    this.members = members;
+    this.events = events;
+  }
+
+  /** Closing the result ends the events. */
+  public static AutoCloseable watch(ApiServer server, LocalMembers members, String ownName, InstantSource clock) {
+    var events = ServerEvents.start(server, ownName, clock);
+    server.suspension().when(members::isAside);
+    members.onAside(new DiskShortage(members, events)::othersChanged);
+    members.onOwnDisk((change, freeBytes) -> {
+      var free = "; its disk has " + (freeBytes >> 20) + " MiB free";
+      switch (change) {
+        case STEPPED_ASIDE -> server.suspension().disconnectClients();
+        case CAUGHT_UP -> events.record(ownName, EventType.NORMAL, "CaughtUp", "The server serves again" + free);
+        case ALARM_CLEARED ->
+            events.record(ownName, EventType.NORMAL, "DiskAlarmCleared", "The server has disarmed NOSPACE" + free);
+      }
+    });
+    return events;
+  }
+
+  /** A server that has stepped aside cannot write, so the leader's server records that. */
+  private void othersChanged(Set<Long> now) {
+    var added = now.stream().filter(id -> !aside.contains(id)).toList();
+    aside = now;
+    if (!added.isEmpty()) {
+      var _ = members.listLocally().thenAccept(all -> all.stream().filter(member -> added.contains(member.id()))
+          .forEach(member -> events.record(member.name(), EventType.WARNING, "SteppedAside",
+              "The server's free disk space fell below 128 MiB, and a majority has room; it serves again at 256 MiB")));
+    }
+  }
+}
