@@ -84,8 +84,9 @@ public final class ApiProcess implements AutoCloseable {
   }
 
   /** One of several that run everything; it is ready when most of them are there. */
-  static ApiProcess start(String name, int client, int peer, String cluster, Path keys) {
-    return open(home(), keys, home -> member(home, name, client, peer, cluster).toList(), Map.of());
+  static ApiProcess start(String name, int client, int peer, String cluster, Path keys, String... flags) {
+    return open(home(), keys,
+        home -> Stream.concat(member(home, name, client, peer, cluster), Stream.of(flags)).toList(), Map.of());
   }
 
   private static Stream<String> member(Path home, String name, int client, int peer, String cluster) {

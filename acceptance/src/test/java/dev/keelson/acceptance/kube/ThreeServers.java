@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,11 @@ final class ThreeServers implements AutoCloseable {
 
   /** Returns when all three serve. */
   ThreeServers() throws Exception {
+    this(_ -> new String[0]);
+  }
+
+  /** @param flags further ones for the server with that index */
+  ThreeServers(IntFunction<String[]> flags) throws Exception {
     var peers = clients.stream().map(_ -> Ports.free()).toList();
     var cluster = IntStream.range(0, SIZE).mapToObj(i -> name(i) + "=http://127.0.0.1:" + peers.get(i))
         .collect(Collectors.joining(","));
@@ -35,7 +41,7 @@ final class ThreeServers implements AutoCloseable {
       var starts = new ArrayList<Callable<ApiProcess>>();
       for (int i = 0; i < SIZE; i++) {
         int me = i;
-        starts.add(() -> ApiProcess.start(name(me), clients.get(me), peers.get(me), cluster, keys));
+        starts.add(() -> ApiProcess.start(name(me), clients.get(me), peers.get(me), cluster, keys, flags.apply(me)));
       }
       var started = new ArrayList<ApiProcess>();
       for (var start : threads.invokeAll(starts)) {
