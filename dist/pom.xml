@@ -247,6 +247,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>guard</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>bash</executable>
+              <arguments>
+                <argument>scripts/guard.sh</argument>
+                <argument>${keelson.home}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>start-caches</id>
             <phase>pre-integration-test</phase>
             <goals>

@@ -29,6 +29,7 @@ assemble() {
   unchecked_maven "$1" || die "the build failed: see above"
   compgen -G "$product/lib/native/etcdctl-quick-*" >/dev/null ||
     say "  no C compiler found: etcdctl will start Java for every command"
+  [[ -x $product/lib/native/keelson-guard ]] || say "  the guard was not compiled: nodes will refuse fenced pods"
   touch dist/target/built
   say "built $product"
 }

@@ -14,6 +14,7 @@ die() {
 
 (($# == 2)) || die "usage: package.sh PRODUCT DIRECTORY"
 [[ -x $1/bin/keelson ]] || die "$1 is not a built product; run ./dev build"
+[[ -x $1/lib/native/keelson-guard ]] || die "$1 has no guard; install gcc and libc6-dev, and run ./dev build"
 home=$(readlink -f "$1")
 mkdir -p "$2"
 output=$(readlink -f "$2")
