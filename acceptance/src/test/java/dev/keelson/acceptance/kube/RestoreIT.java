@@ -9,6 +9,7 @@ import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.Program;
 import dev.keelson.acceptance.cluster.ServerProcess;
 import dev.keelson.agent.node.Heartbeats;
+import dev.keelson.agent.node.LeaseWriter;
 import dev.keelson.agent.node.LiveNode;
 import dev.keelson.agent.node.MachineIds;
 import dev.keelson.agent.node.NodeHealth;
@@ -113,7 +114,7 @@ final class RestoreIT {
         new NodeInfo.Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     var node = Heartbeats.start(new RestClient(api),
         new LiveNode(info, info.capacity(), new MachineIds("m", "s", "b"), 10_250, NodeHealth.WELL, EventRecorder.NONE),
-        Registration.ALWAYS, InstantSource.system(), new SecureRandom());
+        Registration.ALWAYS, LeaseWriter.PLAIN, InstantSource.system(), new SecureRandom());
     node.awaitRegistered();
     return node;
   }

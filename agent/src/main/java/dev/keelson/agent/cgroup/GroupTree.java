@@ -1,6 +1,7 @@
 package dev.keelson.agent.cgroup;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import java.util.Set;
  */
 sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
   boolean exists(String path);
+
+  /** The directory of a group, in a hierarchy that has all its processes. */
+  Path directory(String path);
 
   /** Sets what neither systemd nor the other limits cover: huge pages and, with version 1, swap. */
   void prepareExtras(String path, GroupLimits limits) throws IOException;

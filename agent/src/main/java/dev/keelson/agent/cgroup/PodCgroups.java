@@ -265,6 +265,17 @@ public final class PodCgroups {
     return "/" + path(pod);
   }
 
+  /** The directory below which the kernel lists all processes of the pod. It need not exist. */
+  public Path directory(Pod pod) {
+    return tree.directory(path(pod));
+  }
+
+  /** Sends SIGKILL to the processes in a pod's {@link #directory}. */
+  public static void kill(Path directory) throws IOException {
+    ControlFiles.processes(directory).stream().filter(pid -> pid > 1)
+        .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+  }
+
   private String path(Pod pod) {
     return driver.path(QosClass.of(pod.spec()), pod.uid());
   }

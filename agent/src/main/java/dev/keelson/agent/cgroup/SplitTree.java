@@ -94,6 +94,11 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
   }
 
   @Override
+  public Path directory(String path) {
+    return group("memory", path);
+  }
+
+  @Override
   public boolean exists(String path) {
     return Files.isDirectory(group("memory", path));
   }

@@ -123,6 +123,11 @@ record UnifiedTree(Path root) implements GroupTree {
   }
 
   @Override
+  public Path directory(String path) {
+    return root.resolve(path);
+  }
+
+  @Override
   public boolean exists(String path) {
     return Files.isDirectory(root.resolve(path));
   }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps nodes registered and renews their leases: a few workers for any number of nodes. A node is processed by one
- * worker at a time, so its {@link NodeKeeper} needs no lock.
+ * worker at a time.
  */
 public final class Heartbeats implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
@@ -39,9 +40,9 @@ public final class Heartbeats implements AutoCloseable {
   private final CountDownLatch registered;
   private final RandomGenerator random;
 
-  private Heartbeats(ApiClient client, List<LiveNode> nodes, Registration registration, InstantSource clock,
-      RandomGenerator random) {
-    nodes.forEach(node -> keepers.put(node.info().name(), new NodeKeeper(client, node, registration, clock)));
+  private Heartbeats(ApiClient client, List<LiveNode> nodes, Registration registration, LeaseWriter writer,
+      InstantSource clock, RandomGenerator random) {
+    nodes.forEach(node -> keepers.put(node.info().name(), new NodeKeeper(client, node, registration, writer, clock)));
     this.due = new WorkQueue<>(clock, BACKOFF);
     this.registered = new CountDownLatch(nodes.size());
     this.random = random;
@@ -54,19 +55,19 @@ public final class Heartbeats implements AutoCloseable {
    */
   public static Heartbeats start(ApiClient client, List<NodeInfo> nodes, int inFlightMax, InstantSource clock,
       RandomGenerator random) {
-    return startAll(client, nodes.stream().map(LiveNode::hollow).toList(), Registration.ALWAYS, inFlightMax, clock,
-        random);
+    return startAll(client, nodes.stream().map(LiveNode::hollow).toList(), Registration.ALWAYS, LeaseWriter.PLAIN,
+        inFlightMax, clock, random);
   }
 
   /** Begins, for the node that this program runs on. */
-  public static Heartbeats start(ApiClient client, LiveNode node, Registration registration, InstantSource clock,
-      RandomGenerator random) {
-    return startAll(client, List.of(node), registration, 1, clock, random);
+  public static Heartbeats start(ApiClient client, LiveNode node, Registration registration, LeaseWriter writer,
+      InstantSource clock, RandomGenerator random) {
+    return startAll(client, List.of(node), registration, writer, 1, clock, random);
   }
 
   private static Heartbeats startAll(ApiClient client, List<LiveNode> nodes, Registration registration,
-      int inFlightMax, InstantSource clock, RandomGenerator random) {
-    var heartbeats = new Heartbeats(client, nodes, registration, clock, random);
+      LeaseWriter writer, int inFlightMax, InstantSource clock, RandomGenerator random) {
+    var heartbeats = new Heartbeats(client, nodes, registration, writer, clock, random);
     nodes.forEach(node -> heartbeats.due.add(node.info().name()));
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
       heartbeats.workers.add(Worker.thread("heartbeats-" + i, heartbeats::work));
@@ -83,6 +84,15 @@ public final class Heartbeats implements AutoCloseable {
   /** Something about the nodes has changed: reports it now instead of with the next beat. */
   public void reportNow() {
     keepers.keySet().forEach(due::add);
+  }
+
+  /** Renews the leases on the calling thread, in addition to the regular renewals. */
+  public void renewNow() {
+    try {
+      keepers.values().forEach(NodeKeeper::renewIfPresent);
+    } catch (Refusal | Unreachable failed) {
+      LOG.warn("Failed to renew the node's lease; will retry: {}", failed.getMessage());
+    }
   }
 
   /** For an informer of nodes: reports at once when one of these was created, deleted, resized or declared lost. */

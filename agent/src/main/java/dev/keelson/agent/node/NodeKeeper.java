@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one node's objects to the API. Used by one thread at a time. */
+/** Writes one node's objects to the API. Used by one thread at a time, except for {@link #renewIfPresent}. */
 final class NodeKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(NodeKeeper.class);
 
@@ -40,8 +40,10 @@ final class NodeKeeper {
   private final ConditionTimes times = new ConditionTimes();
   private final NodeEvents events;
   private final Registration registration;
+  private final LeaseWriter writer;
   private Optional<Lease> lease = Optional.empty();
-  private String uid = "";
+  private volatile boolean present;
+  private volatile String uid = "";
   /** Of the Node when it was last read. */
   private String version = "";
 
@@ -51,11 +53,8 @@ final class NodeKeeper {
   private Instant reported = Instant.EPOCH;
   private Optional<NodeReading> newest = Optional.empty();
 
-  NodeKeeper(ApiClient client, LiveNode live, InstantSource clock) {
-    this(client, live, Registration.ALWAYS, clock);
-  }
-
-  NodeKeeper(ApiClient client, LiveNode live, Registration registration, InstantSource clock) {
+  NodeKeeper(ApiClient client, LiveNode live, Registration registration, LeaseWriter writer, InstantSource clock) {
+    this.writer = writer;
     this.registration = registration;
     this.client = client;
     this.live = live;
@@ -75,9 +74,11 @@ final class NodeKeeper {
         return;
       }
       register();
+      present = true;
     }
     try {
-      if (!report()) {
+      present = report();
+      if (!present) {
         return;
       }
     } catch (Refusal refused) {
@@ -224,16 +225,23 @@ final class NodeKeeper {
     return NodeReport.status(live, nodeReading.images(), times.written(nodeReading.conditions(), now));
   }
 
-  private void renew() {
+  /** Does not wait for a report of the status, which a webhook or a disk may hold up. */
+  void renewIfPresent() {
+    if (present) {
+      renew();
+    }
+  }
+
+  private synchronized void renew() {
     boolean cached = lease.isPresent();
     try {
       var next = lease.isPresent() ? lease.get() : client.get(
           Lease.TYPE, new ObjectKey(LEASE_NAMESPACE, live.info().name()));
-      lease = Optional.of(client.update(Lease.TYPE, held(next)));
+      lease = Optional.of(writer.write(held(next), renewal -> client.update(Lease.TYPE, renewal)));
     } catch (Refusal refused) {
       lease = Optional.empty();
       if (refused.reason() == Reason.NOT_FOUND) {
-        lease = Optional.of(client.create(Lease.TYPE, LEASE_NAMESPACE, fresh()));
+        lease = Optional.of(writer.write(fresh(), first -> client.create(Lease.TYPE, LEASE_NAMESPACE, first)));
       } else if (refused.reason() != Reason.CONFLICT) {
         throw refused;
       } else if (cached) {

@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.fencing.WatchdogDevice;
 import dev.keelson.agent.node.join.ServingCertificate.Requests;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.UserError;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The agent's flags for its health port, its serving certificate and the shutdown of its machine. */
+/** The agent's flags for its health port, its serving certificate, and the shutdown and reset of its machine. */
 public final class LifeFlags {
   @Option(names = "--healthz-port", paramLabel = "PORT", defaultValue = "10248", converter = Port.class,
       description = "Port of the plain HTTP endpoint /healthz; 0 disables it (default: ${DEFAULT-VALUE}).")
@@ -39,11 +40,21 @@ public final class LifeFlags {
           + " self-signed one (default: true, unless the user in --kubeconfig is not this node).")
   private @Nullable Boolean rotates;
 
+  @Option(names = "--fencing-watchdog", paramLabel = "DEVICE", defaultValue = WatchdogDevice.AUTO,
+      converter = Device.class,
+      description = "Watchdog that resets the machine if fenced pods cannot be stopped: a device, none, or auto for"
+          + " /dev/watchdog0 if it is usable (default: ${DEFAULT-VALUE}).")
+  private String watchdog = WatchdogDevice.AUTO;
+
   /** The longest grace periods of the two groups of pods. */
   public record GracePeriods(Duration ordinary, Duration critical) {}
 
   Requests certificateRequests() {
     return rotates == null ? Requests.AS_NODE_USER : rotates ? Requests.ALWAYS : Requests.NEVER;
+  }
+
+  String watchdog() {
+    return watchdog;
   }
 
   Optional<InetSocketAddress> health() {
@@ -71,6 +82,16 @@ public final class LifeFlags {
         throw new TypeConversionException("\"" + text + "\" is not a port: give a number from 0 to 65535");
       }
       return Integer.valueOf(text);
+    }
+  }
+
+  static final class Device implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      if (!text.equals(WatchdogDevice.AUTO) && !text.equals(WatchdogDevice.NONE) && !text.startsWith("/dev/")) {
+        throw new TypeConversionException("\"" + text + "\" is not auto, none or a device such as /dev/watchdog1");
+      }
+      return text;
     }
   }
 

@@ -22,6 +22,7 @@ import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.image.ImageWork;
 import dev.keelson.agent.runtime.image.PullCredentials;
 import dev.keelson.agent.runtime.image.Pulls;
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Duration;
@@ -96,6 +97,14 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   @Override
   public List<String> hostAddresses(RuntimePod pod) {
     return settings.nodeAddresses();
+  }
+
+  @Override
+  public void addWaitingReason(RuntimePod pod, PodStatus status) {
+    pod.fencingFailure.ifPresent(failure -> Containers.statuses(status).stream()
+        .filter(container -> container.state().hasWaiting())
+        .forEach(container ->
+            container.editState().editWaiting().setReason(failure.reason()).setMessage(failure.text())));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.keelson.agent.runtime;
 
+import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.lifecycle.TrackedPod;
@@ -32,6 +33,9 @@ final class RuntimePod extends TrackedPod {
 
   /** Measures the pod's first start; empty once it runs, and for a pod that an earlier agent started. */
   Optional<Timer.Span> firstStart = Optional.empty();
+
+  /** Why the pod gets no sandbox. Written by its tasks. */
+  volatile Optional<FencingFailure> fencingFailure = Optional.empty();
 
   private final Map<String, RuntimeContainer> containers = new HashMap<>();
   private SandboxState sandbox;

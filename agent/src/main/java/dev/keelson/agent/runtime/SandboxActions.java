@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime;
 
 import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.device.plugin.AllocationFailure;
+import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.container.Inventory;
@@ -51,12 +52,18 @@ final class SandboxActions {
     int attempt = pod.nextSandboxAttempt();
     pod.tasks.then(() -> {
       try {
+        sandboxes.requireLease(object);
+        showFencing(pod, Optional.empty());
         sandboxes.allocateDevices(object);
         pod.taskState.allocationFailures = 0;
         var sandbox = sandboxes.make(object, attempt);
         pod.taskState.sandboxRefusals = 0;
         pod.taskState.sandbox = Optional.of(sandbox);
         signalSender.then(pod, () -> made(pod, sandbox));
+      } catch (FencingFailure failed) {
+        showFencing(pod, Optional.of(failed));
+        signalSender.warn(pod, failed.reason(), failed.text());
+        signalSender.after(RETRY, () -> again(pod));
       } catch (AllocationFailure failed) {
         notAllocated(pod, failed);
       } catch (SandboxWork.SandboxFailure failed) {
@@ -72,6 +79,14 @@ final class SandboxActions {
         signalSender.after(RETRY, () -> again(pod));
       }
     });
+  }
+
+  /** In a task of the pod. */
+  private void showFencing(RuntimePod pod, Optional<FencingFailure> failure) {
+    if (failure.isPresent() || pod.fencingFailure.isPresent()) {
+      pod.fencingFailure = failure;
+      signalSender.post(pod, new Signal.Tick());
+    }
   }
 
   /** In a task of the pod. The first failure is no news: the previous user of a device may still be stopping. */

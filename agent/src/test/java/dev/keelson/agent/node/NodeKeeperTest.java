@@ -61,7 +61,7 @@ final class NodeKeeperTest {
         new Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     EventRecorder recorder = (_, _, reason, _) -> events.add(reason);
     return new NodeKeeper(api, new LiveNode(info, Map.of("cpu", "1"), new MachineIds("m", "s", boot),
-        10250, nodeHealth, recorder, () -> devices), registration, () -> now);
+        10250, nodeHealth, recorder, () -> devices), registration, LeaseWriter.PLAIN, () -> now);
   }
 
   private void beatAfter(NodeKeeper keeper, Duration time) {
@@ -95,6 +95,21 @@ final class NodeKeeperTest {
     assertEquals("2026-11-21T22:00:10Z", condition("Ready").path("lastTransitionTime").asText());
     assertEquals("2026-11-21T22:00:00Z", condition("DiskPressure").path("lastTransitionTime").asText());
     assertEquals(List.of("NodeReady"), events);
+  }
+
+  @Test
+  void extra_renewals_are_sent_only_while_the_node_exists() {
+    var keeper = keeper();
+    keeper.renewIfPresent();
+    assertEquals(0, api.renewals);
+    keeper.reportDue();
+    keeper.renewIfPresent();
+    assertEquals(2, api.renewals);
+
+    api.node = Optional.empty();
+    keeper.reportDue();
+    keeper.renewIfPresent();
+    assertEquals(2, api.renewals);
   }
 
   private String registerAs(String id) {

@@ -11,6 +11,8 @@ import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.Drivers;
 import dev.keelson.agent.device.plugin.Allocations;
 import dev.keelson.agent.device.plugin.DevicePlugins;
+import dev.keelson.agent.fencing.FencingFailure;
+import dev.keelson.agent.fencing.PodFence;
 import dev.keelson.agent.metrics.PodMetrics;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.pod.Signal;
@@ -55,6 +57,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +81,7 @@ final class PodNodeTest {
   private final BlockingQueue<Map.Entry<String, String>> phases = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final CompletableFuture<Integer> leftAtRemoval = new CompletableFuture<>();
+  private final CountingFence fence = new CountingFence();
   private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
 
   @TempDir
@@ -128,7 +132,22 @@ final class PodNodeTest {
     var commands = new CriCommands(cri);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, Map.of()),
         Prober.start(commands, clock, new Random(1)), new Hooks(commands, clock), devices, allocations,
-        new PodMetrics(clock));
+        new PodMetrics(clock), fence);
+  }
+
+  /** Allows a number of starts, of sandboxes or containers. */
+  private static final class CountingFence implements PodFence {
+    final AtomicInteger starts = new AtomicInteger(Integer.MAX_VALUE);
+
+    @Override
+    public void require(Pod pod, Path cgroup) throws FencingFailure {
+      if (starts.getAndDecrement() <= 0) {
+        throw new FencingFailure("FencingLeaseNotHeld", "no lease");
+      }
+    }
+
+    @Override
+    public void release(String uid) {}
   }
 
   private RuntimeSettings settings() {
@@ -193,6 +212,24 @@ final class PodNodeTest {
       if (event.contains(text)) {
         return event.strip();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void sandboxes_and_containers_wait_for_the_fencing_lease(int sandboxes) throws Exception {
+    fence.starts.set(sandboxes);
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri, (key, report) -> {
+          report.status().containerStatuses().forEach(each -> events.add("waits: " + each.state().waiting().reason()));
+          reported(key, report);
+        })) {
+      node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
+      awaitEventWith("waits: FencingLeaseNotHeld");
+      assertEquals(sandboxes, runtime.size());
+
+      fence.starts.set(Integer.MAX_VALUE);
+      await(List.of(pod(1)), "Running");
     }
   }
 

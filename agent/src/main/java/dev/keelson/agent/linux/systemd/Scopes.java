@@ -21,7 +21,7 @@ public final class Scopes {
   private static final Logger LOG = LoggerFactory.getLogger(Scopes.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final String PROBE = "probe";
-  private static final List<String> NAMES = List.of("containerd", "dns", PROBE);
+  private static final List<String> NAMES = List.of("containerd", "dns", "guard", PROBE);
 
   private Scopes() {}
 
@@ -52,7 +52,7 @@ public final class Scopes {
    * The command line that runs a command in a new scope, with the same process id and pipes. Unchanged without systemd,
    * and for a program that is not installed, so that the caller's error for it stays the same.
    *
-   * @param name {@code containerd} or {@code dns}
+   * @param name {@code containerd}, {@code dns} or {@code guard}
    */
   public static List<String> around(String name, List<String> command) {
     if (!NAMES.contains(name)) {

@@ -172,6 +172,7 @@ public final class PodLifecycle<S extends TrackedPod> {
     var status =
         PodStatuses.of(tracked.run, tracked.pod, tracked.reported, runtime.hostAddresses(tracked), timers.now());
     ResizeStatus.addTo(status, tracked.resize, tracked.run, tracked.pod, tracked.reported, timers.now());
+    runtime.addWaitingReason(tracked, status);
     runtime.addDeviceHealth(tracked, status, tracked.reported);
     boolean remove = tracked.run.isRemovable() && !tracked.removed;
     if (remove || tracked.overruled || !Coverage.covers(tracked.reported, status)) {

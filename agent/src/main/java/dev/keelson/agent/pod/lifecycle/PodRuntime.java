@@ -50,6 +50,9 @@ public interface PodRuntime<S extends TrackedPod> {
   /** Adds the health of the containers' devices to a new status. */
   default void addDeviceHealth(S tracked, PodStatus status, PodStatus reported) {}
 
+  /** Adds to a new status why the pod gets no sandbox. */
+  default void addWaitingReason(S tracked, PodStatus status) {}
+
   /** The pod has left the phase Pending, and has not failed. */
   default void started(S pod) {}
 }

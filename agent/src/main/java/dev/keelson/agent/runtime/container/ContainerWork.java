@@ -4,6 +4,7 @@ import dev.keelson.agent.admission.GroupsPolicy;
 import dev.keelson.agent.device.CdiSpecs;
 import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.device.plugin.AllocationFailure;
+import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.pod.ContainerUser;
 import dev.keelson.agent.pod.End;
 import dev.keelson.agent.pod.Instance;
@@ -116,6 +117,11 @@ public final class ContainerWork {
    */
   public Started begin(Pod pod, Container container, int attempt, Sandbox sandbox, Optional<String> target,
       Consumer<String> starting) throws StartFailure, InterruptedException {
+    try {
+      podDependencies.fence().require(pod, podDependencies.cgroups().directory(pod));
+    } catch (FencingFailure failed) {
+      throw new StartFailure(failed.reason(), failed.text());
+    }
     var image = image(container);
     var id = create(new Place(pod, attempt, sandbox, target), container, image);
     var instance = instance(id, container, image);

@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.device.DeviceFailure;
 import dev.keelson.agent.device.plugin.AllocationFailure;
+import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.PodDns;
@@ -74,6 +75,11 @@ public final class SandboxWork {
     public String text() {
       return String.valueOf(getMessage());
     }
+  }
+
+  /** Before {@link #make}: a fenced pod may have been replaced, and must then not even mount its volumes. */
+  public void requireLease(Pod pod) throws FencingFailure {
+    podDependencies.fence().require(pod, podDependencies.cgroups().directory(pod));
   }
 
   /** Before {@link #make}: a CNI plugin may ask the pod resources API for the pod's devices. */
@@ -275,6 +281,7 @@ public final class SandboxWork {
 
   /** Removes the pod's volumes and cgroups, and has its remaining devices unprepared. Its logs stay. */
   public void release(String uid) {
+    podDependencies.fence().release(uid);
     podDependencies.pluginDevices().release(uid);
     podDependencies.devices().releaseEventually(uid);
     podDependencies.volumes().remove(uid);

@@ -105,6 +105,13 @@ final class ManifestTest {
   }
 
   @Test
+  void a_static_pod_cannot_be_fenced() {
+    assertEquals("a static pod runs without the servers and cannot be fenced; remove the annotation"
+        + " keelson.dev/fencing",
+        refusal(WEB.replace("name: web\nspec", "name: web\n  annotations: {keelson.dev/fencing: 'true'}\nspec")));
+  }
+
+  @Test
   void utf16_gives_the_same_pod() throws Exception {
     assertEquals(pod(WEB),
         Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1", _ -> {}).tree());

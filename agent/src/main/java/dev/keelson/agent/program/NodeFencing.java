@@ -1,0 +1,27 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.cgroup.PodCgroups;
+import dev.keelson.agent.fencing.FencedPods;
+import dev.keelson.agent.fencing.GuardProcess;
+import dev.keelson.agent.fencing.WatchdogDevice;
+import dev.keelson.agent.linux.BootClock;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Connects fencing to this machine. */
+final class NodeFencing {
+  static final Path DIRECTORY = NodeBaseline.RUN.resolve("fencing");
+
+  private NodeFencing() {}
+
+  static FencedPods open(String node, LifeFlags flags, PodCgroups cgroups, ApiClient client, EventRecorder events)
+      throws IOException {
+    var program = Path.of(System.getProperty("keelson.home", ""), "lib/native/keelson-guard").toAbsolutePath();
+    var guard = new GuardProcess(program, DIRECTORY, WatchdogDevice.choose(flags.watchdog(), Path.of("/")));
+    var pods = new FencedPods(DIRECTORY, guard, client, events, node, BootClock::nanos);
+    pods.resume(!cgroups.podUids().isEmpty());
+    return pods;
+  }
+}
