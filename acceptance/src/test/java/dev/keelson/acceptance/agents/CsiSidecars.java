@@ -239,7 +239,7 @@ final class CsiSidecars implements AutoCloseable {
   private void detach(VolumeAttachment attachment, StorageArray.Volume volume) throws IOException {
     var nodeId = attachment.getMetadata().getAnnotations().getOrDefault(NODE_ID, "");
     if (Files.exists(volume.staged(nodeId)) && api.nodes().withName(attachment.getSpec().getNodeName()).require()
-        .getSpec().getTaints().stream().noneMatch(taint -> taint.getKey().endsWith("/out-of-service"))) {
+        .getSpec().getTaints().stream().noneMatch(taint -> taint.getKey().matches(".*/(out-of-service|fenced)"))) {
       array.recordViolation(volume.id() + " is detached from " + nodeId + ", where it is staged");
     }
     if (read(volume.attachment()).equals(Optional.of(nodeId))) {
