@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.operations.backup.BackupState;
 import dev.keelson.orchestrator.operations.backup.DiskSpace;
 import dev.keelson.orchestrator.operations.backup.Saver;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
+import dev.keelson.orchestrator.operations.witness.ServerDirectory;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.setup.status.Servers;
 import java.io.Closeable;
@@ -75,6 +76,10 @@ final class Saving {
 
   /** A server that confirms its quorum has applied every write that was acknowledged before. */
   private void catchUp() {
+    if (!ServerDirectory.read(data).isEmpty()) { // the kubeconfig of a witness leads to another member
+      out.accept("This machine is a witness, so the servers may have newer data than it saves.");
+      return;
+    }
     boolean isCurrent;
     try (var transport = HttpsTransport.patient(Kubeconfig.read(server.kubeconfig()), "keelson", Servers.PATIENT)) {
       var client = new RestClient(transport);

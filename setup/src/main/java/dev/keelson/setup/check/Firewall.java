@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  */
 record Firewall(Path root, Probe probe, Needs needs) {
   private List<Port> ports() {
+    if (needs.isWitness()) {
+      return needs.peerPorts().stream().map(port -> new Port("tcp", port)).toList();
+    }
     var ports = new ArrayList<Port>();
     if (needs.mayServe()) {
       ports.add(new Port("tcp", needs.apiPort()));

@@ -29,12 +29,14 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     var storage = new Storage(layout, probe, needs, distribution);
     var servers = new Servers(probe, needs, distribution);
     var findings = new ArrayList<Finding>();
-    findings.addAll(attempt(Check.KERNEL, kernel::version));
-    findings.addAll(attempt(Check.MODULES, kernel::modules));
-    findings.addAll(attempt(Check.CGROUPS, kernel::cgroups));
-    findings.addAll(attempt(Check.SWAP, kernel::swap));
-    findings.addAll(attempt(Check.PROGRAMS, programs::installed));
-    findings.addAll(attempt(Check.VERSIONS, programs::versions));
+    if (!needs.isWitness()) { // only pods need these
+      findings.addAll(attempt(Check.KERNEL, kernel::version));
+      findings.addAll(attempt(Check.MODULES, kernel::modules));
+      findings.addAll(attempt(Check.CGROUPS, kernel::cgroups));
+      findings.addAll(attempt(Check.SWAP, kernel::swap));
+      findings.addAll(attempt(Check.PROGRAMS, programs::installed));
+      findings.addAll(attempt(Check.VERSIONS, programs::versions));
+    }
     findings.addAll(attempt(Check.UNITS, () -> units(needs)));
     findings.addAll(attempt(Check.DIRECTORIES, storage::directories));
     findings.addAll(attempt(Check.DIRECTORIES, storage::kubeletPods));
@@ -64,7 +66,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     for (var program : new TreeSet<>(needs.data().keySet())) {
       var unit = program.unit();
       findings.add(systemd.state(unit).installed() ? Check.UNITS.ok(unit + " is installed")
-          : Check.UNITS.problem(program == Program.AGENT || needs.use() == Needs.Use.SERVER,
+          : Check.UNITS.problem(program == Program.AGENT || needs.hasMember(),
               "the systemd unit " + unit + " is missing or masked",
               "systemctl unmask " + unit + "  # if it is missing, install the .deb or run the archive's install.sh"));
     }

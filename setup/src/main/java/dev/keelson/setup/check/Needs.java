@@ -26,6 +26,7 @@ public record Needs(Use use, MachineConfig config, Map<String, String> shared, M
   public enum Use {
     NODE,
     SERVER,
+    WITNESS,
     /** Not set up, and no role was named: what only a server needs is a warning. */
     UNDECIDED
   }
@@ -45,13 +46,22 @@ public record Needs(Use use, MachineConfig config, Map<String, String> shared, M
     return use != Use.NODE;
   }
 
+  /** Whether it certainly has a member of the store. */
+  boolean hasMember() {
+    return use == Use.SERVER || use == Use.WITNESS;
+  }
+
+  boolean isWitness() {
+    return use == Use.WITNESS;
+  }
+
   /** A setting of the whole cluster. */
   Optional<String> cluster(String key) {
     return Optional.ofNullable(shared.get(key)).filter(value -> !value.isEmpty()).or(() -> config.server(key));
   }
 
   String podNetwork() {
-    return cluster("pod-network").orElse("auto").toLowerCase(Locale.ROOT);
+    return isWitness() ? "none" : cluster("pod-network").orElse("auto").toLowerCase(Locale.ROOT);
   }
 
   boolean hasPodNetwork() {

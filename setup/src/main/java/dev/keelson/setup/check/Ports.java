@@ -106,8 +106,10 @@ record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
       return listeners;
     }
     var member = needs.config().member();
-    listeners.add(new Listener(new InetSocketAddress(needs.config().server("bind-address").orElse("0.0.0.0"),
-        needs.apiPort()), "secure-port=PORT"));
+    if (!needs.isWitness()) {
+      listeners.add(new Listener(new InetSocketAddress(needs.config().server("bind-address").orElse("0.0.0.0"),
+          needs.apiPort()), "secure-port=PORT"));
+    }
     var own = needs.address().map(address -> IpSyntax.isV6(address) ? "[" + address + "]" : address).orElse("ADDRESS");
     member.client().places().forEach(
         place -> listeners.add(new Listener(place.address(), "listen-client-urls=http://127.0.0.1:PORT")));

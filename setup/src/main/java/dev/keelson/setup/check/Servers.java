@@ -47,11 +47,12 @@ final class Servers {
     reachable = urls.stream().filter(url -> requireNonNull(attempts.get(url)).join() == Probe.Reach.OPEN).toList();
     var findings = new ArrayList<Finding>();
     attempts.forEach((url, attempt) -> findings.add(api(url, attempt.join())));
-    if (needs.use() == Needs.Use.SERVER) {
+    if (needs.hasMember()) {
       reachable.stream().filter(url -> peers.members().isEmpty() || peers.members().contains(url)).map(Servers::host)
           .filter(host -> !needs.address().equals(Optional.of(host.replaceAll("[\\[\\]]", "")))).distinct()
           .map(host -> CompletableFuture.supplyAsync(
-              () -> List.of(peer(host), agent(host)), Thread::startVirtualThread))
+              () -> needs.isWitness() ? List.of(peer(host)) : List.of(peer(host), agent(host)),
+              Thread::startVirtualThread))
           .toList().forEach(results -> findings.addAll(results.join()));
     }
     return findings;

@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class Keys {
   public static final String JOIN = "join";
   public static final String DATA_DIR = "data-dir";
+  public static final String WITNESS = "witness";
 
   /** With etcd's config-file, the member would ignore all other keys. */
   private static final Set<String> NO_SETTINGS = Set.of("help", "version", "config-file");

@@ -134,6 +134,11 @@ public final class MachineConfig {
     return Optional.ofNullable(server.get(key)).map(Value::text);
   }
 
+  /** Whether the server is only a witness. */
+  public boolean isWitness() {
+    return server(Keys.WITNESS).filter(Boolean::parseBoolean).isPresent();
+  }
+
   /** As {@link #server}, for the agent. */
   public Optional<String> agent(String key) {
     return Optional.ofNullable(agent.get(key)).map(Value::text);

@@ -108,10 +108,34 @@ final class ApiCluster implements Cluster, AutoCloseable {
     if (!Files.exists(files.adminKubeconfig())) {
       return Optional.empty();
     }
-    var installation =
-        new Installation(files.serverData(), files.pki(), Optional.empty(), files.adminKubeconfig(), files.agentData());
-    try (var servers = new Target.Server(installation).open(Servers.PATIENT)) {
+    try (var servers = allServers(files)) {
       return servers.ask(ServerView::hasQuorum).view().filter(ServerView::hasQuorum).map(view -> view.members().size());
+    }
+  }
+
+  private static Servers allServers(MachineFiles files) throws IOException {
+    return new Target.Server(new Installation(files.serverData(), files.pki(), Optional.empty(),
+        files.adminKubeconfig(), files.agentData())).open(Servers.PATIENT);
+  }
+
+  @Override
+  public Optional<String> witnessPending(MachineFiles files) {
+    if (!Files.exists(files.adminKubeconfig())) {
+      return Optional.of("it has not caught up with the servers yet");
+    }
+    var id = files.memberId().orElse("");
+    try (var servers = allServers(files)) {
+      var answer = servers.ask(ServerView::hasQuorum);
+      if (answer.view().isEmpty()) {
+        return Optional.of(String.join("; ", answer.failures()));
+      }
+      return answer.view().get().members().stream().anyMatch(member -> member.id().equals(id) && member.hasStarted())
+          ? Optional.empty() : Optional.of("the servers do not reach it as a voting member yet");
+    } catch (IOException | UserError failed) {
+      return Optional.of(Causes.of(failed));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Optional.of("interrupted");
     }
   }
 

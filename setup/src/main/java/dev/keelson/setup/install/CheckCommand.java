@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.check.Check;
-import dev.keelson.setup.check.Needs;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.Systemctl;
 import java.io.IOException;
@@ -45,7 +44,7 @@ public final class CheckCommand implements Callable<Integer> {
   private @Nullable String target;
 
   @Option(names = "--as", paramLabel = "ROLE",
-      description = "Role of this machine: node or server (default: its current role, or else node).")
+      description = "Role of this machine: node, server or witness (default: its current role, or else node).")
   private @Nullable String as;
 
   @Option(names = {"-o", "--output"}, paramLabel = "FORMAT",
@@ -71,13 +70,14 @@ public final class CheckCommand implements Callable<Integer> {
     if (!List.of("text", "json").contains(format)) {
       throw new ParameterException(command.commandLine(), "--output must be text or json, not '" + format + "'");
     }
-    if (as != null && !List.of("node", "server").contains(as)) {
-      throw new ParameterException(command.commandLine(), "--as takes node or server"); // it may be a misplaced token
+    if (as != null && !List.of("node", "server", "witness").contains(as)) {
+      // The value may be a misplaced token.
+      throw new ParameterException(command.commandLine(), "--as takes node, server or witness");
     }
     var checks = Check.ignored(ignored);
     var given = JoinCommand.ticket(target, environment);
     var findings = inspection.run(
-        Optional.ofNullable(as).map(role -> role.equals("server") ? Needs.Use.SERVER : Needs.Use.NODE), given,
+        Optional.ofNullable(as).map(JoinCommand::role).map(Role::use), given,
         SetupFlags.keys(command)).ignoring(checks);
     out.print(format.equals("json") ? findings.json().toPrettyString() + "\n" : findings.text());
     out.flush();

@@ -68,6 +68,7 @@ final class Checks {
   }
 
   private void settings() {
+    WitnessSettings.check(plan.role(), plan.config());
     plan.role().programs().forEach(plan.config()::check);
     if (plan.role().isServer()) {
       var _ = plan.config().member();

@@ -43,6 +43,9 @@ interface Cluster {
   /** What this machine's server is waiting for; empty when it is a voting member and serves the API. */
   Optional<String> serverPending(MachineFiles files);
 
+  /** What this machine's witness is waiting for; empty when a server reaches it as a voting member. */
+  Optional<String> witnessPending(MachineFiles files);
+
   /** Why an agent could not join through this machine's server with that token; empty if it could. */
   Optional<String> tokenPending(MachineFiles files, JoinToken token);
 

@@ -60,7 +60,9 @@ final class ConfigPlan {
         settings.addAll(dataDirectories(values.getFirst()));
         return;
       }
-      var programs = request.role().programs().stream().filter(each -> Keys.find(each, name).isPresent()).toList();
+      // A witness has a name and an address too, and WitnessSettings refuses the agent's other keys.
+      var readers = request.role().isServer() ? List.of(SERVER, AGENT) : List.of(AGENT);
+      var programs = readers.stream().filter(each -> Keys.find(each, name).isPresent()).toList();
       if (programs.isEmpty()) {
         throw new UserError("--" + name + " applies only to servers: remove it, or add --as=server");
       }
@@ -125,8 +127,10 @@ final class ConfigPlan {
     settings.add(topLevel(AGENT, "node-name", identity.name()));
     settings.add(topLevel(AGENT, "node-ip", identity.address()));
     Optional.ofNullable(clusterSettings.get(SERVICE_RANGE)).or(() -> config.server(SERVICE_RANGE))
+        .filter(_ -> request.role().isNode())
         .ifPresent(range -> settings.add(topLevel(AGENT, "cluster-dns", dnsAddress(range))));
-    settings.add(inSection(AGENT, Keys.DATA_DIR, layout.agentData().toString()));
+    settings.add(request.role().isNode() ? inSection(AGENT, Keys.DATA_DIR, layout.agentData().toString())
+        : inSection(SERVER, Keys.WITNESS, "true"));
     if (request.role().isServer()) {
       settings.add(topLevel(SERVER, "advertise-address", identity.advertised()));
       settings.add(inSection(SERVER, "name", identity.name()));

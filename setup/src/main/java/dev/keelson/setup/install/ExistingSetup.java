@@ -40,6 +40,7 @@ final class ExistingSetup {
       throw new UserError("this machine was removed from its cluster: run \"keelson reset\", then \""
           + role.command() + "\" again");
     }
+    checkWitness(role);
     if (role == Role.NODE && files.isServer()) {
       throw new UserError("this machine is already a server, and so also a node: to join as a node only, " + RESET);
     }
@@ -49,12 +50,22 @@ final class ExistingSetup {
     }
     // Scripts repeat init, so that is no request for a new cluster.
     var guard = files.guard(layout, Program.SERVER);
-    if (role != Role.JOINING_SERVER && config.agent(Keys.JOIN).isPresent() && guard.isLost()) {
+    if (role != Role.JOINING_SERVER && role.isNode() && config.agent(Keys.JOIN).isPresent() && guard.isLost()) {
       throw guard.missing();
     }
     if (role == Role.FIRST_SERVER && action == Action.SET_UP && hasJoined()) {
       throw new UserError("this machine has joined a cluster, or is configured to: to finish that, run \"keelson join"
           + (files.isServer() ? " --as=server" : "") + "\"; to create a new cluster, " + RESET);
+    }
+  }
+
+  private void checkWitness(Role role) throws IOException {
+    if (role != Role.WITNESS && config.isWitness() && files.isServer() && config.agent(Keys.DATA_DIR).isEmpty()) {
+      throw new UserError("this machine is a witness: to give it another role, " + RESET);
+    }
+    if (role == Role.WITNESS && ((files.isServer() && !config.isWitness())
+        || Files.exists(files.fingerprint(Program.AGENT)) || !files.nodeKubeconfigs().isEmpty())) {
+      throw new UserError("this machine is already a server or a node: to make it a witness, " + RESET);
     }
   }
 

@@ -61,11 +61,13 @@ final class Inspection {
     var empty = MachineConfig.empty(layout);
     var stored = attempt(Check.CONFIGURATION, () -> MachineConfig.read(layout)).orElse(empty);
     var configured = configured(MachineFiles.of(layout, stored));
-    var use = named.orElse(configured.contains(Program.SERVER) ? Needs.Use.SERVER
+    var use = named.orElse(stored.isWitness() ? Needs.Use.WITNESS
+        : configured.contains(Program.SERVER) ? Needs.Use.SERVER
         : target.isPresent() || !configured.isEmpty() ? Needs.Use.NODE : Needs.Use.UNDECIDED);
     boolean joins = stored.server(Keys.JOIN).isPresent()
         || (target.isPresent() && !configured.contains(Program.SERVER));
-    var role = use == Needs.Use.NODE ? Role.NODE : joins ? Role.JOINING_SERVER : Role.FIRST_SERVER;
+    var role = use == Needs.Use.NODE ? Role.NODE : use == Needs.Use.WITNESS ? Role.WITNESS
+        : joins ? Role.JOINING_SERVER : Role.FIRST_SERVER;
     var request = new Request(
         Action.SET_UP, role, target.filter(text -> text.contains("@")), flags, Duration.ZERO, Set.of());
     var editor = new ConfigPlan(layout, request, stored);
@@ -78,7 +80,7 @@ final class Inspection {
     var identity = attempt(Check.ADDRESS, () -> Identity.choose(request, valid.isPresent() ? stored : empty, host,
         host.isRoot() ? files.joinedName() : Optional.empty(), given.stream().findFirst()));
     identity.ifPresent(own -> findings.add(Check.ADDRESS.ok("node " + own.name() + ", address " + own.address()
-        + (use == Needs.Use.UNDECIDED ? "" : use == Needs.Use.SERVER ? ", as server" : ", as node"))));
+        + (use == Needs.Use.UNDECIDED ? "" : ", as " + use.name().toLowerCase(Locale.ROOT)))));
     var config = identity.isEmpty() || valid.isEmpty() ? flagged : attempt(Check.CONFIGURATION, () -> {
       var complete = editor.complete(flagged, identity.get(), shared, host.addresses());
       var plan = new Plan(Action.SET_UP, role, identity.get(), stored, complete, files, joined, Optional.empty(),

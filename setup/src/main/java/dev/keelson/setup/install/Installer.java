@@ -79,7 +79,14 @@ final class Installer {
       }
       var files = MachineFiles.of(layout, stored);
       var planner = new Planner(layout, host, cluster, progress);
-      if (!files.isServer() || request.ticket().isPresent()) {
+      if (stored.isWitness() || request.role() == Role.WITNESS) {
+        var own = request.role() == Role.NODE ? request.as(Role.WITNESS) : request;
+        if (own.ticket().isEmpty() && !new AddressChange(stored, own, host).apply().text().equals(stored.text())) {
+          throw new UserError("the servers must learn this witness's new address: give the value that \"keelson token"
+              + " --as=server\" prints on one of them");
+        }
+        install(planner.plan(own), own);
+      } else if (!files.isServer() || request.ticket().isPresent()) {
         var own = files.isServer() ? request.as(Role.JOINING_SERVER) : request;
         install(planner.plan(own), own);
       } else if (new AddressChange(stored, request, host).apply().text().equals(stored.text())) {
@@ -99,6 +106,10 @@ final class Installer {
 
   void restore(Request request, RestoreSource source) throws IOException, InterruptedException {
     try (var _ = lock()) {
+      if (MachineConfig.read(layout).isWitness()) {
+        throw new UserError("this machine is a witness, which serves no API: restore on a server; to use this machine's"
+            + " data there, run \"keelson backup save\" here");
+      }
       restoring(request, source);
     }
   }
@@ -156,7 +167,7 @@ final class Installer {
         .filter(program -> Files.exists(plan.files().fingerprint(program))).collect(Collectors.toSet());
     var peers = plan.cluster().map(joined -> new Needs.Peers(List.of(joined.server()), cluster.servers(joined), true));
     all.addAll(new MachineChecks(layout, host, systemd).run(new Needs(
-        plan.role().isServer() ? Needs.Use.SERVER : Needs.Use.NODE, plan.config(),
+        plan.role().use(), plan.config(),
         plan.cluster().map(Cluster.Verified::settings).orElse(Map.of()), plan.files().data(plan.role()), configured,
         Optional.of(plan.identity().address()), peers.orElse(Needs.Peers.NONE))));
     var findings = new Findings(all).ignoring(request.ignored());
@@ -179,7 +190,7 @@ final class Installer {
       var _ = units.start(Program.SERVER);
     }
     var now = host.now();
-    var agentStart = units.start(Program.AGENT) ? now : Instant.EPOCH;
+    var agentStart = plan.role().isNode() && units.start(Program.AGENT) ? now : Instant.EPOCH;
     new Readiness(plan, cluster, units, progress, request.timeout()).await(agentStart);
     updateGuards(plan);
     summarize(plan, true);
@@ -190,7 +201,8 @@ final class Installer {
     boolean serverRuns = plan.role().isServer() && host.listener(plan.apiListener()).isPresent();
     replaceAndWrite(plan, !serverRuns);
     progress.print("\nsystemd is not running, so nothing was started. Unless already running with these settings, run "
-        + (plan.role().isServer() ? "both commands, each in its own terminal or" : "this command in a terminal or")
+        + (plan.role().programs().size() > 1 ? "both commands, each in its own terminal or"
+            : "this command in a terminal or")
         + " as a service:\n");
     for (var program : plan.role().programs()) {
       progress.print("  sudo keelson " + program.command() + " --config=" + layout.config());
@@ -212,7 +224,9 @@ final class Installer {
   private void write(Plan plan, boolean withNodeToken) throws IOException {
     var files = plan.files();
     Files.createDirectories(layout.configDirectory());
-    Files.createDirectories(files.agentData());
+    if (plan.role().isNode()) {
+      Files.createDirectories(files.agentData());
+    }
     if (plan.role().isServer()) {
       createPrivate(files.serverData());
     }
@@ -225,8 +239,8 @@ final class Installer {
       progress.step(layout.config() + " is up to date");
     } else {
       host.write(layout.config(), plan.config().text());
-      progress.step("Wrote " + layout.config() + " (node " + plan.identity().name() + ", address "
-          + plan.identity().address() + ")");
+      progress.step("Wrote " + layout.config() + (plan.role().isNode() ? " (node " : " (witness ")
+          + plan.identity().name() + ", address " + plan.identity().address() + ")");
     }
     for (var program : plan.role().programs()) {
       if (hasChanged(plan, program)) {
@@ -277,6 +291,10 @@ final class Installer {
   private void summarize(Plan plan, boolean serverRuns) throws IOException, InterruptedException {
     if (!plan.role().isServer()) {
       progress.print("\nOn a server, \"sudo keelson status\" lists the nodes.");
+      return;
+    }
+    if (plan.role() == Role.WITNESS) {
+      progress.print("\nThis machine holds the cluster's data and keys, so protect it like a server.");
       return;
     }
     var kubeconfig = plan.files().adminKubeconfig();

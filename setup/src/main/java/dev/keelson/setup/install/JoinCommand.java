@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     preprocessor = SetupFlags.GivenKeys.class,
     description = {
-        "Adds this machine to a cluster, as a node or as a server and node.",
+        "Adds this machine to a cluster, as a node, as a server and node, or as a witness.",
         "Checks the machine and the token, writes /etc/keelson/config.yaml, starts the systemd units, and waits until"
             + " the node is Ready. It is safe to run it again, for example with a new token or to promote a node to a"
             + " server."
@@ -38,7 +38,8 @@ public final class JoinCommand implements Callable<Integer> {
   private @Nullable String ticket;
 
   @Option(names = "--as", paramLabel = "ROLE", defaultValue = "node",
-      description = "Role of this machine: node or server (default: ${DEFAULT-VALUE}).")
+      description = "Role of this machine: node, server, or witness, which only votes, so that two servers survive the"
+          + " loss of one (default: ${DEFAULT-VALUE}).")
   private String as = "";
 
   @Mixin
@@ -59,7 +60,8 @@ public final class JoinCommand implements Callable<Integer> {
     return switch (as) {
       case "node" -> Role.NODE;
       case "server" -> Role.JOINING_SERVER;
-      default -> throw new UserError("--as takes node or server"); // the value may be a misplaced token
+      case "witness" -> Role.WITNESS;
+      default -> throw new UserError("--as takes node, server or witness"); // the value may be a misplaced token
     };
   }
 

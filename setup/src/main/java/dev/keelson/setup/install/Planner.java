@@ -60,7 +60,7 @@ final class Planner {
       config = editor.withTicket(config, ticketReader(role), ticket.get().text());
     }
     Optional<JoinToken> serverToken = Optional.empty();
-    if (role.isServer()) {
+    if (role.isServer() && role.isNode()) {
       serverToken = Optional.of(JoinToken.read(files.serverToken()).filter(_ -> ticket.isEmpty())
           .or(() -> ticket.map(JoinTicket::token)).orElseGet(() -> JoinToken.forServers(new SecureRandom())));
       if (ticket.isEmpty() || !outdated.isEmpty() || !hasJoined(role, files) || config.agent(Keys.JOIN).isEmpty()) {
@@ -132,7 +132,7 @@ final class Planner {
   }
 
   private boolean hasJoined(Role role, MachineFiles files) throws IOException {
-    return hasValidCertificate(files)
+    return (!role.isNode() || hasValidCertificate(files))
         && (role == Role.NODE || (files.hasMember() && Files.exists(files.adminKubeconfig())));
   }
 
@@ -167,7 +167,7 @@ final class Planner {
     var token = ticket.token();
     if (request.role().isServer() && !token.isForServers()) {
       throw new UserError("this is a node token, which cannot add a server: "
-          + (request.action() == Action.SET_UP ? "remove --as=server, or " : "")
+          + (request.action() == Action.SET_UP && request.role().isNode() ? "remove --as=server, or " : "")
           + "run \"keelson token --as=server\" on a server for a server token");
     }
     return request.role().isServer() || request.ticket().isEmpty() ? ticket

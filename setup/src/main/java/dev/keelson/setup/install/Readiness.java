@@ -43,6 +43,11 @@ final class Readiness {
   void await(Instant agentStart) throws IOException, InterruptedException {
     var files = plan.files();
     var name = plan.identity().name();
+    if (plan.role() == Role.WITNESS) {
+      await("the witness", List.of(Program.SERVER), () -> cluster.witnessPending(files));
+      progress.step("Witness " + name + " is a voting member");
+      return;
+    }
     if (plan.role().isServer()) {
       await("the server", List.of(Program.SERVER), () -> cluster.serverPending(files));
       if (plan.role() == Role.FIRST_SERVER && files.nodeKubeconfigs().isEmpty()) {

@@ -36,7 +36,7 @@ public final class RejoinCommand implements Callable<Integer> {
   private @Nullable String ticket;
 
   @Option(names = "--as", paramLabel = "ROLE",
-      description = "Role of this machine: node or server (default: its current role).")
+      description = "Role of this machine: node, server or witness (default: its current role).")
   private String as = "node";
 
   @Mixin

@@ -1,24 +1,40 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.setup.check.Needs;
 import dev.keelson.setup.config.Program;
 import java.util.List;
 
-/** What a machine is to become. Every server is also a node. */
+/** What a machine is to become. Every server is also a node, but a witness is not. */
 enum Role {
   FIRST_SERVER,
   JOINING_SERVER,
+  WITNESS,
   NODE;
 
+  /** Whether it runs the agent. */
+  boolean isNode() {
+    return this != WITNESS;
+  }
+
+  /** Whether it runs {@code keelson server}, and so has a member of the store. */
   boolean isServer() {
     return this != NODE;
   }
 
   /** In the order in which they are started. */
   List<Program> programs() {
-    return isServer() ? List.of(Program.SERVER, Program.AGENT) : List.of(Program.AGENT);
+    return switch (this) {
+      case FIRST_SERVER, JOINING_SERVER -> List.of(Program.SERVER, Program.AGENT);
+      case WITNESS -> List.of(Program.SERVER);
+      case NODE -> List.of(Program.AGENT);
+    };
+  }
+
+  Needs.Use use() {
+    return this == WITNESS ? Needs.Use.WITNESS : isServer() ? Needs.Use.SERVER : Needs.Use.NODE;
   }
 
   String command() {
-    return this == FIRST_SERVER ? "keelson init" : "keelson join";
+    return this == FIRST_SERVER ? "keelson init" : this == WITNESS ? "keelson join --as=witness" : "keelson join";
   }
 }

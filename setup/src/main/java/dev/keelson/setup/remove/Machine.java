@@ -49,7 +49,7 @@ record Machine(Optional<Node> node, Optional<ClusterMember> member) {
     }
     var name = leaving.get().name();
     var rest = members.stream().filter(each -> !each.isLearner() && !each.id().equals(leaving.get().id())).toList();
-    if (rest.isEmpty()) {
+    if (rest.stream().allMatch(ClusterMember::isWitness)) {
       throw new UserError(name + " is the last server; add another one first, or delete the cluster with"
           + " \"keelson reset\" on that machine");
     }

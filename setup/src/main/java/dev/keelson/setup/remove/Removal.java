@@ -51,7 +51,8 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
   public void leave(String memberId, String nodeUid) throws InterruptedException {
     var view = view(servers, "");
     var member = view.members().stream().filter(each -> each.id().equals(memberId)).findFirst();
-    if (member.isEmpty() || view.members().stream().allMatch(each -> each.isLearner() || each.id().equals(memberId))) {
+    if (member.isEmpty()
+        || view.members().stream().allMatch(each -> !each.isVotingServer() || each.id().equals(memberId))) {
       return;
     }
     servers.learn(view);

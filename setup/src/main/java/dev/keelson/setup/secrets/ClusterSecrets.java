@@ -67,6 +67,9 @@ public final class ClusterSecrets {
   }
 
   private static String describe(ClusterMember member) {
+    if (member.isWitness() && member.responds()) {
+      return "is a witness: it keeps the keys, and reads no Secrets";
+    }
     var providers = encryption(member).path("providers").valueStream().map(JsonNode::asText).toList();
     if (providers.isEmpty()) {
       return member.responds() ? "reports no keys: it is starting, or runs an older release" : "does not respond";

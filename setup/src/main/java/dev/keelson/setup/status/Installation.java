@@ -6,6 +6,7 @@ import dev.keelson.agent.node.join.Membership;
 import dev.keelson.base.Product;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.operations.witness.ServerDirectory;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
@@ -75,10 +76,10 @@ public record Installation(
     return new Membership(agentData.resolve("pki"), "", SystemTime.CLOCK);
   }
 
-  /** The URLs of the servers that the agent knows; none if it has not joined, or its files are damaged. */
+  /** The URLs of the servers that the agent or the witness knows; none before a join, or with damaged files. */
   public List<String> knownServers() {
     try {
-      return membership().kubeconfigs().isEmpty() ? List.of() : membership().servers();
+      return membership().kubeconfigs().isEmpty() ? ServerDirectory.read(serverData) : membership().servers();
     } catch (IOException damaged) {
       return List.of();
     }

@@ -25,7 +25,7 @@ public sealed interface Target {
     }
   }
 
-  /** This machine is a server. */
+  /** This machine is a server or a witness. */
   record Server(Installation installation) implements Target {
     public Servers open(Duration timeout) throws IOException {
       return Servers.of(List.of(installation.adminKubeconfig()), installation.knownServers(), timeout);

@@ -280,6 +280,11 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
+  public Optional<String> witnessPending(MachineFiles files) {
+    return pending(Unit.SERVER);
+  }
+
+  @Override
   public Optional<String> tokenPending(MachineFiles files, JoinToken token) {
     return elapsed.compareTo(tokensRegistered) >= 0 ? pending(Unit.SERVER) : Optional.of("no token");
   }

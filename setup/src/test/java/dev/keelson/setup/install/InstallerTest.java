@@ -372,7 +372,7 @@ final class InstallerTest {
     refused("at least 16 addresses", "init", "--service-cluster-ip-range=10.43.0.0/29");
     refused("for --timeout", "init", "--timeout=soon");
     refused("--secure-port applies only to servers", "join", nodeTicket, "--secure-port=1");
-    refused("--as takes node or server", "join", "--as", serverTicket);
+    refused("--as takes node, server or witness", "join", "--as", serverTicket);
     refused("give the cluster to join", "join");
     refused("malformed", "join", serverTicket.substring(1));
     refused("node token, which cannot add a server", "join", "--as=server", nodeTicket);

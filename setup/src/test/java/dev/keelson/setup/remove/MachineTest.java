@@ -72,6 +72,15 @@ final class MachineTest {
   }
 
   @Test
+  void the_last_server_stays_beside_a_witness() {
+    var witness = member("w", 3, true);
+    ((ObjectNode) witness.entry()).put("witness", true);
+    assertTrue(refusal("m1", member("m1", 1, true), witness).startsWith("m1 is the last server"));
+    assertEquals("", refusal("w", member("m1", 1, true), witness));
+    assertEquals("", refusal("m2", member("m1", 1, true), member("m2", 2, false), witness));
+  }
+
+  @Test
   void the_last_voter_stays_even_beside_a_learner() {
     var learner = member("m2", 2, true);
     ((ObjectNode) learner.entry()).put("learner", true);
