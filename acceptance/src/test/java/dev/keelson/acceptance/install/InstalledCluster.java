@@ -19,7 +19,7 @@ final class InstalledCluster {
   /** Through the virtual address, and with a limit, so that a request to a dead server is asked again. */
   static final String KUBECTL = "kubectl() { command kubectl --request-timeout=20s \"$@\"; }\n";
 
-  private static final int TEMPLATE = 9;
+  static final int TEMPLATE = 9;
 
   /**
    * A training on each machine would cost more than it saves, so the machines get caches that were trained once. Most
