@@ -56,7 +56,7 @@ final class ArchitectureTest {
   /** The packages of orchestrator/model. */
   private static final Set<String> MODEL = Set.of("client", "codec", "defaults", "metrics", "object", "pki", "pod",
       "quota", "release", "rules", "schema", "selector", "status", "types", "user", "value", "view", "volume",
-      "zpages");
+      "zpages", "fencing");
 
   @ArchTest
   static final ArchRule base_depends_on_nothing = noClasses()
@@ -122,7 +122,7 @@ final class ArchitectureTest {
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
           "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release..",
           "dev.keelson.orchestrator.types..", "dev.keelson.orchestrator.view..",
-          "dev.keelson.orchestrator.volume.."))));
+          "dev.keelson.orchestrator.volume..", "dev.keelson.orchestrator.fencing.."))));
 
   /** The TLS package can accept any certificate, so its use is restricted. */
   @ArchTest
@@ -311,7 +311,7 @@ final class ArchitectureTest {
       .that(not(named("file.AtomicFile",
           // These move directories, symbolic links or logs.
           "NewMember", "checkpoint.Staging", "StoreDirectory", "install.Replacement", "CniDirectories",
-          "VersionedFiles", "LogRotation", "RotatingFile",
+          "VersionedFiles", "LogRotation", "RotatingFile", "DamagedMember",
           // These files need not survive a power cut, and are written too often for a sync.
           "oci.Scratch", "VisibleFiles", "UnsentReports")))
       .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class);

@@ -12,4 +12,9 @@ public final class PodPhases {
     var phase = pod.status().phase();
     return phase == PodPhase.SUCCEEDED || phase == PodPhase.FAILED;
   }
+
+  /** Whether it was deleted without a grace period, so that only a finalizer keeps it. */
+  public static boolean isForceDeleted(Pod pod) {
+    return pod.isDeleting() && pod.metadata().deletionGracePeriodSeconds().orElse(0) == 0;
+  }
 }

@@ -1,0 +1,36 @@
+package dev.keelson.orchestrator.fencing;
+
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.time.Duration;
+
+/** The names and times on which nodes and servers agree. Other times would need other annotations on the Lease. */
+public final class Fencing {
+  /** A pod requests fencing with the value {@code "true"}. It cannot change once the pod has a node. */
+  public static final String ANNOTATION = "keelson.dev/fencing";
+
+  /** The condition by which a node claims a pod before it starts it. */
+  public static final String CLAIMED = "keelson.dev/FencingEnforced";
+
+  /** The NoSchedule taint of a node whose lease is revoked. */
+  public static final String TAINT = "keelson.dev/fenced";
+
+  /** How long pods may run after their node has sent a renewal that succeeded. */
+  public static final Duration LEASE = Duration.ofSeconds(28);
+
+  /** How much longer the servers wait: for clocks that differ in rate, and for the pods to be killed. */
+  public static final Duration MARGIN = Duration.ofSeconds(5);
+
+  /** The time between the renewals of a node that has fenced pods. */
+  public static final Duration RENEWAL_PERIOD = Duration.ofSeconds(3);
+
+  private Fencing() {}
+
+  public static boolean isRequested(Pod pod) {
+    return "true".equals(pod.metadata().annotations().get(ANNOTATION));
+  }
+
+  /** Whether the pod's node has confirmed that it enforces fencing for it. */
+  public static boolean isClaimed(Pod pod) {
+    return pod.status().isTrue(CLAIMED);
+  }
+}
