@@ -35,6 +35,7 @@ public final class PodChanges {
     Pods.common(pod);
     mirror(pod, old);
     AppArmorAnnotations.changed(pod, old);
+    FencingAnnotation.changed(pod, old);
     var spec = pod.spec();
     var before = old.spec();
     if (spec.exact()) {

@@ -20,6 +20,7 @@ public final class PodSpecs {
   /** A pod template: its labels, its annotations and its spec. */
   public static void template(PodTemplateSpecField template) {
     Metadata.template(template);
+    FencingAnnotation.check(template.metadata().annotations());
     spec(template.spec(), false);
     LabelKeys.check(template.spec());
     if (!template.spec().ephemeralContainers().blank()) {

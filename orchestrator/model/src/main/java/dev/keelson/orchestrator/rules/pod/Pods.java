@@ -16,6 +16,7 @@ public final class Pods {
   public static void created(PodField pod) {
     common(pod);
     AppArmorAnnotations.created(pod);
+    FencingAnnotation.check(pod.metadata().annotations());
     var spec = pod.spec();
     LabelKeys.check(spec);
     if (!spec.ephemeralContainers().blank()) {
