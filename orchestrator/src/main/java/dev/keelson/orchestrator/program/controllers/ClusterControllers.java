@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.program.controllers;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.account.DefaultAccountController;
@@ -23,6 +24,7 @@ import dev.keelson.orchestrator.controller.endpoint.MirroringController;
 import dev.keelson.orchestrator.controller.garbage.GarbageController;
 import dev.keelson.orchestrator.controller.namespace.NamespaceController;
 import dev.keelson.orchestrator.controller.node.DeviceTaintEvictionController;
+import dev.keelson.orchestrator.controller.node.FencingController;
 import dev.keelson.orchestrator.controller.node.NodeAddressesController;
 import dev.keelson.orchestrator.controller.node.NodeLifecycleController;
 import dev.keelson.orchestrator.controller.node.NodeNetworkController;
@@ -103,6 +105,8 @@ final class ClusterControllers {
   private static List<Entry> ofNodes() {
     return List.of(
         new Entry("device-taint-eviction", "device-taint-eviction-controller", DeviceTaintEvictionController::new),
+        new Entry(FencingController.NAME, "node-controller", "fencing-controller",
+            context -> new FencingController(context, SystemTime.CLOCK)),
         new Entry("node-lifecycle", "node-controller", NodeLifecycleController::new),
         new Entry("pod-garbage-collector", "pod-garbage-collector", PodGcController::new),
         new Entry("taint-eviction", "node-controller", "taint-eviction-controller", TaintEvictionController::new),

@@ -22,7 +22,7 @@ final class ControllerNames {
       "disruption", "disruption-leftovers", "endpoints", "endpointslice", "endpointslice-mirroring", "ephemeral-volume",
       "garbage-collector", "horizontalpodautoscaler", "job", "job-stray-pods", "namespace", "node-ipam",
       "node-lifecycle", "node-network", "device-taint-eviction", "resourceclaim", "resourceclaim-release",
-      "persistentvolume-attach-detach", "persistentvolume-expander", "cluster-dns", "machine-loss",
+      "persistentvolume-attach-detach", "persistentvolume-expander", "cluster-dns", "fencing", "machine-loss",
       "persistentvolume-binder", "persistentvolume-protection", "persistentvolumeclaim-protection",
       "pod-garbage-collector", "replicaset", "replicationcontroller", "resourcequota", "root-ca-certificate-publisher",
       "service-lb", "serviceaccount", "serviceaccount-token", "statefulset", "taint-eviction", "token-cleaner", "ttl",

@@ -224,8 +224,9 @@ public final class AttachDetachController implements Controller {
         Deletion.usual().ifUid(attachment.object().uid()));
     var mounted = node.byAttachment(node.inUse()).get(attachment.name());
     if (deleted && mounted != null) {
+      var state = node.isFenced(attachment) ? "fenced" : node.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
       var message = "Detaching volume " + mounted + " from node " + node.name() + " by force: the node is "
-          + node.state().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " and has not unmounted it";
+          + state + " and has not unmounted it";
       LOG.warn("{}", message);
       events.record(attachment.object(), EventType.WARNING, "ForceDetachVolume", message);
     }

@@ -46,7 +46,7 @@ record AttachPlan(List<Demand> attach, List<Attachment> detach, Set<String> atta
         var since = before.getOrDefault(attachment.name(), now);
         unneededSince.put(attachment.name(), since);
         var deadline = deadline(node.state(), since, forceOnTimeout);
-        if (volume == null || deadline.filter(time -> !time.isAfter(now)).isPresent()) {
+        if (volume == null || node.isFenced(attachment) || deadline.filter(time -> !time.isAfter(now)).isPresent()) {
           detach.add(attachment);
           continue;
         }

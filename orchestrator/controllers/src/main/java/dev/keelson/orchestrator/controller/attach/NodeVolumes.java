@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.attach;
 
+import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.types.core.v1.AttachedVolume;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.volume.CsiVolume;
@@ -15,8 +16,10 @@ import java.util.stream.Stream;
  *
  * @param inUse what the node has mounted, or is about to mount
  * @param attached {@code status.volumesAttached}, without the volumes that are not CSI's
+ * @param fenced the names of the PersistentVolumes whose pods were stopped by fencing
  */
-record NodeVolumes(String name, State state, boolean managed, Set<String> inUse, Set<String> attached) {
+record NodeVolumes(String name, State state, boolean managed, Set<String> inUse, Set<String> attached,
+    Set<String> fenced) {
   private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
   enum State { READY, NOT_READY, OUT_OF_SERVICE, DELETED }
@@ -26,12 +29,16 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
     return new NodeVolumes(node.name(), state(node),
         node.metadata().annotations().containsKey(VolumeAnnotations.MANAGED_ATTACH),
         ofCsi(status.volumesInUse().stream()),
-        ofCsi(status.volumesAttached().stream().map(AttachedVolume::name)));
+        ofCsi(status.volumesAttached().stream().map(AttachedVolume::name)), FencedNodes.volumes(node));
   }
 
   /** The machine may still run, and have mounted what it last reported. */
   static NodeVolumes deleted(String name, Set<String> lastInUse) {
-    return new NodeVolumes(name, State.DELETED, false, lastInUse, Set.of());
+    return new NodeVolumes(name, State.DELETED, false, lastInUse, Set.of(), Set.of());
+  }
+
+  boolean isFenced(Attachment attachment) {
+    return attachment.object().spec().source().persistentVolumeName().filter(fenced::contains).isPresent();
   }
 
   private static State state(Node node) {

@@ -27,7 +27,7 @@ final class AttachPlanTest {
       Yaml.object("{metadata: {name: v}, spec: {csi: {driver: d, volumeHandle: 'a^b'}}}"))).orElseThrow();
   private static final String NAME = VOLUME.attachmentName("n");
 
-  /** {@code facts}: a pod needs it, the node has it in use, the timeout is disabled. */
+  /** {@code facts}: a pod needs it, the node has it in use, the timeout is disabled, its pods are fenced. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "READY          | pod            | none      |   0 | attach",
@@ -45,13 +45,17 @@ final class AttachPlanTest {
       "NOT_READY      | use disabled   | attached  | 999 | listed",
       "NOT_READY      | -              | attached  |   0 | detach",
       "OUT_OF_SERVICE | use disabled   | attached  |   0 | detach",
+      "READY          | use fenced     | attached  |   0 | detach",
+      "NOT_READY      | use fenced     | attached  |   0 | detach",
+      "NOT_READY      | pod use fenced | attached  | 999 | listed",
       "DELETED        | use            | attached  |   0 | 360s",
       "DELETED        | use disabled   | attached  | 360 | detach",
       "DELETED        | -              | attached  |   0 | detach"})
   void a_volume_follows_its_pods_unless_it_may_be_mounted(
       NodeVolumes.State state, String facts, String attachment, long unneededSeconds, String expected) {
     var node = new NodeVolumes("n", state, state != NodeVolumes.State.DELETED,
-        facts.contains("use") ? Set.of(VOLUME.uniqueName()) : Set.of(), Set.of());
+        facts.contains("use") ? Set.of(VOLUME.uniqueName()) : Set.of(), Set.of(),
+        Set.of(facts.contains("fenced") ? "v" : "other"));
     var plan = AttachPlan.of(node, facts.contains("pod") ? Map.of(NAME, new Demand(VOLUME, List.of())) : Map.of(),
         attachments(attachment), Map.of(NAME, NOW.minusSeconds(unneededSeconds)), NOW, !facts.contains("disabled"));
 
@@ -64,7 +68,7 @@ final class AttachPlanTest {
 
   private static List<Attachment> attachments(String state) {
     return state.equals("none") ? List.of() : List.of(new Attachment(VolumeAttachment.of(Yaml.object(
-        "{metadata: {name: %s, deletionTimestamp: %s}, status: {attached: %s}}"
+        "{metadata: {name: %s, deletionTimestamp: %s}, spec: {source: {persistentVolumeName: v}}, status: {attached: %s}}"
             .formatted(NAME, state.equals("detaching") ? NOW : "null", !state.equals("attaching"))))));
   }
 

@@ -1,0 +1,59 @@
+package dev.keelson.orchestrator.controller.node;
+
+import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.fencing.FencedNodes;
+import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Chooses the pods and volumes that a node loses when its fencing lease is revoked. */
+final class FencingPlan {
+  /** These would create the pod on the same node again. A Node owns its mirror pods. */
+  private static final Set<String> NODE_BOUND_OWNERS = Set.of("DaemonSet", "Node");
+
+  private FencingPlan() {}
+
+  static boolean deletes(Pod pod) {
+    if (!isStopped(pod)) {
+      return false;
+    }
+    if (pod.isDeleting()) {
+      return !PodPhases.isEnded(pod) || !PodPhases.isForceDeleted(pod);
+    }
+    return !PodPhases.isEnded(pod) && isReplaceable(pod) && (Fencing.isClaimed(pod) || avoidsFencedNodes(pod));
+  }
+
+  /**
+   * The volumes that may be detached although the node has not unmounted them.
+   *
+   * @param before the result of the previous pass, whose pods may be gone
+   */
+  static Set<String> volumes(Set<String> before, List<Pod> pods, Function<Pod, Stream<String>> volumesOf) {
+    var volumes = new HashSet<>(before);
+    pods.stream().filter(FencingPlan::deletes).flatMap(volumesOf).forEach(volumes::add);
+    pods.stream().filter(pod -> !isStopped(pod) && !PodPhases.isEnded(pod)).flatMap(volumesOf)
+        .forEach(volumes::remove);
+    return volumes;
+  }
+
+  /** A pod that runs without a claim was started by an agent that did not enforce fencing. */
+  private static boolean isStopped(Pod pod) {
+    return Fencing.isRequested(pod) && (Fencing.isClaimed(pod) || pod.status().phase() == PodPhase.PENDING);
+  }
+
+  private static boolean isReplaceable(Pod pod) {
+    return OwnerReferences.controller(pod).filter(owner -> !NODE_BOUND_OWNERS.contains(owner.kind())).isPresent();
+  }
+
+  /** Otherwise each replacement could be bound to the same node, and be deleted in turn. */
+  private static boolean avoidsFencedNodes(Pod pod) {
+    return pod.status().isTrue("PodScheduled")
+        && pod.spec().tolerations().stream().noneMatch(each -> Taints.tolerates(each, FencedNodes.taint()));
+  }
+}

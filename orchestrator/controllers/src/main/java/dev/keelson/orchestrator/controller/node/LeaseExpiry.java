@@ -1,0 +1,55 @@
+package dev.keelson.orchestrator.controller.node;
+
+import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import java.time.Duration;
+
+/**
+ * Counts down a node's fencing lease on the monotonic clock, from when a renewal was first seen. The node counts from
+ * when it sent the renewal, which is earlier, so the two clocks need not agree on the time.
+ */
+final class LeaseExpiry {
+  /** A check that comes this late shows that the server was stalled, and may not have served renewals either. */
+  private static final Duration STALL = Duration.ofSeconds(3);
+
+  /** The time that a node gets to renew after an outage of the servers. */
+  private static final Duration REPRIEVE = Duration.ofSeconds(10);
+
+  private String renewal = "";
+  private long seen;
+  private long due;
+  private boolean expired;
+
+  /** The time until the Lease may be revoked; zero if it may be now. */
+  Duration remaining(Lease lease, long now) {
+    if (!isCounting(lease)) {
+      renewal = renewal(lease);
+      seen = now;
+      due = now + Fencing.LEASE.plus(Fencing.MARGIN).toNanos();
+      expired = false;
+    } else if (!expired && now - due > STALL.toNanos()) {
+      postpone(now);
+    }
+    expired = now - due >= 0;
+    return expired ? Duration.ZERO : Duration.ofNanos(due - now);
+  }
+
+  /** Whether the Lease still has the renewal that is being counted down. */
+  boolean isCounting(Lease lease) {
+    return renewal.equals(renewal(lease));
+  }
+
+  /** Only for a lease that is due. */
+  void postpone(long now) {
+    due = now + REPRIEVE.toNanos();
+    expired = false;
+  }
+
+  Duration silence(long now) {
+    return Duration.ofNanos(now - seen);
+  }
+
+  private static String renewal(Lease lease) {
+    return lease.uid() + "/" + lease.spec().renewTimeText();
+  }
+}
