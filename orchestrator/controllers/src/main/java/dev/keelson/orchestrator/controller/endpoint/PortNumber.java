@@ -1,17 +1,12 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import dev.keelson.orchestrator.pod.Containers;
-import dev.keelson.orchestrator.types.core.v1.Container;
-import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.pod.TargetPort;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
-import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointPort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /**
  * A port of a pod that belongs to a service.
@@ -24,27 +19,10 @@ record PortNumber(String name, int number, String protocol, String appProtocol) 
     var ports = new ArrayList<PortNumber>();
     for (var port : service.spec().ports()) {
       var protocol = orTcp(port.protocolText());
-      target(port, protocol, pod).ifPresent(number -> ports.add(new PortNumber(
+      TargetPort.of(port, pod).ifPresent(number -> ports.add(new PortNumber(
           port.name(), number, protocol, port.appProtocol().orElse(""))));
     }
     return ports;
-  }
-
-  private static OptionalInt target(ServicePort port, String protocol, Pod pod) {
-    var target = port.targetPort();
-    if (!target.isText()) {
-      return OptionalInt.of(target.intValue() == 0 ? port.port() : target.intValue());
-    }
-    return containers(pod).flatMap(container -> container.ports().stream())
-        .filter(each -> each.name().equals(target.toString())
-            && orTcp(each.protocolText()).equals(protocol))
-        .mapToInt(ContainerPort::containerPort).findFirst();
-  }
-
-  /** Those that run as long as the pod does. */
-  private static Stream<Container> containers(Pod pod) {
-    var spec = pod.spec();
-    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar));
   }
 
   static String orTcp(String protocol) {

@@ -1,0 +1,32 @@
+package dev.keelson.orchestrator.pod;
+
+import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.Protocol;
+import dev.keelson.orchestrator.types.core.v1.ServicePort;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Finds the port of a pod to which a port of a Service leads. */
+public final class TargetPort {
+  private TargetPort() {}
+
+  /** Empty if the target is a name that the pod does not have. */
+  public static OptionalInt of(ServicePort port, Pod pod) {
+    var target = port.targetPort();
+    if (!target.isText()) {
+      return OptionalInt.of(target.intValue() == 0 ? port.port() : target.intValue());
+    }
+    return containers(pod).flatMap(container -> container.ports().stream())
+        .filter(each -> each.name().equals(target.toString())
+            && each.protocol().orElse(Protocol.TCP) == port.protocol().orElse(Protocol.TCP))
+        .mapToInt(ContainerPort::containerPort).findFirst();
+  }
+
+  /** Those that run as long as the pod does. */
+  private static Stream<Container> containers(Pod pod) {
+    var spec = pod.spec();
+    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar));
+  }
+}
