@@ -174,7 +174,8 @@ public final class PodNetwork implements AutoCloseable {
     table.write(topology, plan.direct(), translated);
     openFirewall(openings(topology, node), node);
     var causes = new TreeMap<>(ranges.refusals());
-    if (topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty()) {
+    boolean encrypted = topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty();
+    if (encrypted) {
       wireGuard.apply(topology, all).forEach(causes::putIfAbsent);
     }
     var failures = routing.apply(plan);
@@ -187,6 +188,9 @@ public final class PodNetwork implements AutoCloseable {
     }
     routing.probe(plan, failures.keySet());
     configure(topology.self(), plan.mtu());
+    if (encrypted) { // It fails without the API, which must not keep the node's own pods from their network.
+      wireGuard.publish(settings.nodeName(), all);
+    }
   }
 
   /** Removes what would conflict with another pod network. The bridge stays for the pods that are still on it. */
@@ -288,7 +292,7 @@ public final class PodNetwork implements AutoCloseable {
         Underlay.of(links, JSON.readTree(routes), self.addresses()), links);
   }
 
-  /** Last, as the runtime counts the network as ready from then on. */
+  /** After the rules and routes, as the runtime counts the network as ready from then on. */
   private void configure(Peer self, Optional<Integer> mtu) throws IOException, InterruptedException {
     var own = self.podNetworks();
     if (own.isEmpty() || !guarded.isDone()) {

@@ -79,7 +79,6 @@ final class WireGuard {
                 + " dev " + DEVICE + "\n").collect(Collectors.joining())
             + "link set " + DEVICE + " mtu " + mtu(topology) + " up\n", "ip", "-batch", "-");
       }
-      publish(topology.self().name(), nodes);
       return causes;
     } catch (ToolFailure failed) {
       throw new ToolFailure("--pod-network=wireguard needs the package wireguard-tools, the kernel module wireguard or"
@@ -137,7 +136,8 @@ final class WireGuard {
         .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + PORT);
   }
 
-  private void publish(String self, Collection<Node> nodes) throws ToolFailure, InterruptedException {
+  /** Annotates the node with the key of its device, after {@link #apply}. */
+  void publish(String self, Collection<Node> nodes) throws ToolFailure, InterruptedException {
     var key = tools.run("wg", "show", DEVICE, "public-key").strip();
     if (nodes.stream().anyMatch(node -> node.name().equals(self) && !publicKey(node).equals(key))) {
       var body = Node.empty();
