@@ -1,0 +1,101 @@
+package dev.keelson.agent.offline;
+
+import dev.keelson.agent.pod.staticpod.MirrorPods;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.PodClaims;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
+import dev.keelson.orchestrator.types.core.v1.Volume;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which saved pods start without the API. The cluster may have replaced any of them while the machine was off,
+ * so only those start that are known to tolerate a second instance.
+ *
+ * @param started the uids of the pods that start
+ * @param withheld why each of the others waits for the API; static pods are in neither
+ */
+record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
+  static final StartPlan NONE = new StartPlan(Set.of(), Map.of());
+
+  /** The pods of other controllers, such as database operators, may have identities like those of a StatefulSet. */
+  private static final Set<String> CONTROLLERS =
+      Set.of("apps/v1 ReplicaSet", "apps/v1 DaemonSet", "v1 ReplicationController");
+  private static final int NAMED_MAX = 5;
+
+  /** @param volumes by the keys of their claims */
+  static StartPlan of(List<Pod> pods, Function<ObjectKey, Optional<PersistentVolume>> volumes) {
+    var started = new HashSet<String>();
+    var withheld = new TreeMap<ObjectKey, String>();
+    pods.stream().filter(pod -> !MirrorPods.isMirror(pod) && !PodPhases.isEnded(pod)).forEach(pod -> objection(pod)
+        .or(() -> pod.status().hasStartTime() ? Optional.empty() : Optional.of("not admitted yet"))
+        .or(() -> claims(pod).stream().filter(claim -> volumes.apply(claim).filter(StartPlan::isLocal).isEmpty())
+            .findFirst().map(claim -> "claim " + claim.name() + " may be used elsewhere"))
+        .ifPresentOrElse(why -> withheld.put(ObjectKey.of(pod), why), () -> started.add(pod.uid())));
+    return new StartPlan(started, withheld);
+  }
+
+  /** Why the pod cannot start without the API, whatever its claims are bound to. */
+  static Optional<String> objection(Pod pod) {
+    if (pod.isDeleting() || PodPhases.isEnded(pod) || pod.status().isTrue("DisruptionTarget")) {
+      return Optional.of("terminating");
+    }
+    if (Fencing.isRequested(pod)) {
+      return Optional.of("fenced");
+    }
+    for (var owner : pod.metadata().ownerReferences()) {
+      if (!CONTROLLERS.contains(owner.apiVersion() + " " + owner.kind())) {
+        return Optional.of("owned by " + owner.kind() + " " + owner.name());
+      }
+    }
+    var spec = pod.spec();
+    if (spec.restartPolicy().orElse(RestartPolicy.ALWAYS) != RestartPolicy.ALWAYS) {
+      return Optional.of("runs to completion");
+    }
+    if (PodClaims.any(pod)) {
+      return Optional.of("has resource claims");
+    }
+    return spec.volumes().stream().filter(volume -> !isLocal(volume) && !isClaim(volume)).findFirst()
+        .map(volume -> "volume " + volume.name() + " may be used elsewhere");
+  }
+
+  static List<ObjectKey> claims(Pod pod) {
+    return pod.spec().volumes().stream().filter(StartPlan::isClaim).map(volume -> new ObjectKey(pod.namespace(),
+        volume.hasEphemeral() ? pod.name() + "-" + volume.name() : volume.persistentVolumeClaim().claimName()))
+        .toList();
+  }
+
+  private static boolean isClaim(Volume volume) {
+    return volume.hasPersistentVolumeClaim() || volume.hasEphemeral();
+  }
+
+  private static boolean isLocal(Volume volume) {
+    return volume.hasEmptyDir() || volume.hasConfigMap() || volume.hasSecret() || volume.hasDownwardAPI()
+        || volume.hasProjected() || volume.hasHostPath() || volume.hasImage();
+  }
+
+  /** A path that is not tied to a node may be the mount of a shared file system. */
+  private static boolean isLocal(PersistentVolume volume) {
+    var spec = volume.spec();
+    return (spec.hasLocal() || spec.hasHostPath()) && spec.nodeAffinity().hasRequired();
+  }
+
+  /** For the log and the node's event. */
+  String summary() {
+    var named = withheld.entrySet().stream().limit(NAMED_MAX)
+        .map(pod -> pod.getKey() + " (" + pod.getValue() + ")").collect(Collectors.joining(", "));
+    return "started " + started.size() + " of " + (started.size() + withheld.size()) + " pods from the saved state"
+        + (withheld.isEmpty() ? "" : "; withheld " + named)
+        + (withheld.size() > NAMED_MAX ? " and " + (withheld.size() - NAMED_MAX) + " more" : "");
+  }
+}
