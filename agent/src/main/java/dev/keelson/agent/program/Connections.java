@@ -13,6 +13,7 @@ import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
@@ -23,6 +24,7 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Everything that connects pods: network, services, policies and DNS of a node. */
@@ -39,14 +41,18 @@ final class Connections {
   private final Readiness readiness;
   private final Consumer<Throwable> fault;
 
+  /** Completes when the objects are those of the API, and not of the node's saved state. */
+  private final CompletableFuture<Void> current;
+
   Connections(AgentSettings settings, ApiClient client, SecureRandom random, EventRecorder events,
-      Readiness readiness, Consumer<Throwable> fault) {
+      Readiness readiness, Consumer<Throwable> fault, CompletableFuture<Void> current) {
     this.settings = settings;
     this.client = client;
     this.random = random;
     this.events = events;
     this.readiness = readiness;
     this.fault = fault;
+    this.current = current;
   }
 
   /** Returns the listener for the pods of this node. */
@@ -72,12 +78,16 @@ final class Connections {
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, ForwardClock.SYSTEM,
         () -> metrics.withProcess(proxy.metrics())));
     metrics.add(proxy::metrics);
-    parts.add(BalancerAddresses.start(new BalancerSettings(settings.name(), settings.address(), Tools.HERE),
-        services, nodes, ForwardClock.SYSTEM, reporter("load balancer")));
+    // Other nodes may have taken over the addresses that the saved state assigns to this one.
+    var _ = current.thenRun(Worker.thread("load balancer start", () -> parts.add(BalancerAddresses.start(
+        new BalancerSettings(settings.name(), settings.address(), Tools.HERE), services, nodes, ForwardClock.SYSTEM,
+        reporter("load balancer"))))::start);
     dns.awaitFirstStart(proxy.ready());
     if (connected) { // Pods would start at once, and a machine that was off has no rules.
       policies.ready().join();
     }
+    // Saved pods also wait for the kernel settings, without which policies miss the traffic on the bridge.
+    CompletableFuture.anyOf(current, network.ready()).join();
     return (before, after) -> {
       network.podChanged(before, after);
       after.filter(_ -> before.isEmpty()).ifPresent(proxy::checkHostPorts);

@@ -46,8 +46,17 @@ public final class LifeFlags {
           + " /dev/watchdog0 if it is usable (default: ${DEFAULT-VALUE}).")
   private String watchdog = WatchdogDevice.AUTO;
 
+  @Option(names = "--offline-start", paramLabel = "BOOL", arity = "0..1", fallbackValue = "true", defaultValue = "true",
+      description = "Keep this node's pods, their ConfigMaps and Secrets, and the Services in an encrypted file, and"
+          + " start stateless pods from it if no API server is reachable after a boot (default: ${DEFAULT-VALUE}).")
+  private boolean offlineStart = true;
+
   /** The longest grace periods of the two groups of pods. */
   public record GracePeriods(Duration ordinary, Duration critical) {}
+
+  boolean startsOffline() {
+    return offlineStart;
+  }
 
   Requests certificateRequests() {
     return rotates == null ? Requests.AS_NODE_USER : rotates ? Requests.ALWAYS : Requests.NEVER;

@@ -12,6 +12,8 @@ import dev.keelson.agent.csi.CsiDrivers;
 import dev.keelson.agent.device.Devices;
 import dev.keelson.agent.device.Drivers;
 import dev.keelson.agent.device.plugin.DevicePlugins;
+import dev.keelson.agent.fencing.FencedPods;
+import dev.keelson.agent.fencing.FencingWorkers;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.metrics.PodMetrics;
@@ -30,6 +32,7 @@ import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.offline.OfflineStart;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.plugin.PluginRegistry;
 import dev.keelson.agent.pod.Signal;
@@ -125,6 +128,7 @@ final class NodeAgent {
   private final AgentMetrics metrics = new AgentMetrics();
   private final CompletableFuture<Throwable> fault;
   private final AgentLife life;
+  private final NodeOffline offline;
 
   NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLife life) {
     this.settings = settings;
@@ -134,6 +138,7 @@ final class NodeAgent {
     this.parts = parts;
     this.life = life;
     this.fault = life.fault();
+    this.offline = new NodeOffline(settings, life.flags().startsOffline(), client, random, parts);
   }
 
   /** Runs until a fatal error occurs, even one during the start, and returns that error. */
@@ -157,15 +162,11 @@ final class NodeAgent {
   }
 
   private void start() throws IOException, InterruptedException, CriFailure {
-    OomScore.protect(Path.of("/proc/self"), "the agent");
-    var cgroups = new NodeCgroups(settings);
-    NodeBaseline.record(settings);
-    NodeBaseline.podsMount().create(settings.data().resolve("pods"));
+    var cgroups = prepareMachine();
     var socket = socket(cgroups);
     var cri = parts.add(Cri.open(socket));
     var runtime = RuntimeStart.await(cri, socket, containerdData(), ForwardClock.SYSTEM);
-    var events = parts.add(EventWriter.start(client, ForwardClock.SYSTEM))
-        .recorder(new EventSource("kubelet", settings.name()));
+    var events = recorder();
     var archives = importArchives(cri, runtime.getRuntimeName(), socket, events);
     var contents = new CriContents(cri, LOGS, settings.containers().pauseImage(), archives::images);
     endOldShims(socket, cri, contents);
@@ -176,45 +177,70 @@ final class NodeAgent {
     var selfTest = new NodeSelfTest(settings, readiness, events);
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
-    var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins());
+    var fenced = NodeFencing.open(settings.name(), life.flags(), podGroups, client, events);
+    var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins(), fenced);
     vitals.start(heartbeats::reportNow);
-    var nodes = parts.add(TypedInformer.start(cluster, Node.TYPE, Selection.ALL, random));
+    var nodes = parts.add(TypedInformer.start(offline.client(cluster), Node.TYPE, Selection.ALL, random));
     var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
-    var names = NodeDns.start(settings, cluster, random, readiness, parts);
-    var equipment = equipment(cri, allocatable, podGroups, devices);
+    var names = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
+    var equipment = equipment(cri, allocatable, podGroups, devices, fenced);
     equipment.volumes().reportTo(events, readiness.part("volume setup"));
     var _ = nodes.listen(equipment.volumes().drivers()::nodeChanged);
     var place = runtimeSettings(machine, runtime.getRuntimeName());
-    var reports = parts.add(
-        Reports.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data().resolve("reports")));
+    var reports = reports();
     var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, ForwardClock.SYSTEM));
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
     life.started();
     archives.awaitImported();
     var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals, devices)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
-        statics.reports(reports::offer), events, admission, ForwardClock.SYSTEM, fault::complete)));
+        offline.reports(statics.reports(reports::offer)), events, admission, ForwardClock.SYSTEM, fault::complete)));
     life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes)));
     followPodNetwork(nodes, node);
     devices.report(heartbeats, nodes, node, equipment.devices());
     statics.start(node::podChanged);
 
-    // From here on the cluster is needed. It may be one of the static pods that serves it.
-    heartbeats.awaitRegistered();
-    LOG.info("Registered as node {}", settings.name());
-    var network = new Connections(settings, cluster, random, events, readiness, fault::complete)
-        .open(networkSettings(), nodes, names, selfTest, parts, metrics);
-    parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
-        ForwardClock.SYSTEM, random));
-    reports.catchUp();
+    // From here on the cluster or its saved state is needed. It may be one of the static pods that serves it.
+    boolean online = offline.awaitCluster(heartbeats, reports, equipment, events);
+    var network = new Connections(settings, offline.client(cluster), random, events, readiness, fault::complete,
+        offline.current()).open(networkSettings(), nodes, names, selfTest, parts, metrics);
+    if (online) {
+      reports.catchUp();
+    }
     follow(node, mirrors, network);
     var pods = new RuntimePods(node, equipment, place);
     var upkeep = new NodeMaintenance(settings, equipment, pods, contents);
+    offline.awaitCurrent(() -> upkeep.rotateLogs(LOGS));
+    node.complete();
+    fenced.adopt(node.activePods(), podGroups::directory);
+    provisionVolumes(events);
     upkeep.start(node, LOGS, events, now -> {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts, metrics);
     startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment);
+  }
+
+  private NodeCgroups prepareMachine() throws IOException, InterruptedException {
+    OomScore.protect(Path.of("/proc/self"), "the agent");
+    var cgroups = new NodeCgroups(settings);
+    NodeBaseline.record(settings);
+    NodeBaseline.podsMount().create(settings.data().resolve("pods"));
+    return cgroups;
+  }
+
+  private EventRecorder recorder() {
+    return parts.add(EventWriter.start(client, ForwardClock.SYSTEM))
+        .recorder(new EventSource("kubelet", settings.name()));
+  }
+
+  private Reports reports() throws IOException {
+    return parts.add(Reports.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data().resolve("reports")));
+  }
+
+  private void provisionVolumes(EventRecorder events) throws IOException {
+    parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
+        ForwardClock.SYSTEM, random));
   }
 
   private Optional<Path> containerdData() {
@@ -226,14 +252,16 @@ final class NodeAgent {
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
-      RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins) throws IOException {
+      RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
     var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(settings.limits().podsMax()),
         settings.labels(), settings.taints(), settings.providerId(),
         machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
-    return parts.add(Heartbeats.start(client,
+    var heartbeats = parts.add(Heartbeats.start(client,
         new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), fault::completeExceptionally),
-        ForwardClock.SYSTEM, random));
+        fenced, ForwardClock.SYSTEM, random));
+    parts.add(FencingWorkers.start(fenced, heartbeats::renewNow));
+    return heartbeats;
   }
 
   private ImageArchives importArchives(Cri cri, String runtimeName, Path socket, EventRecorder events) {
@@ -270,11 +298,12 @@ final class NodeAgent {
   }
 
   private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups,
-      NodeDevices devices) throws IOException {
+      NodeDevices devices, FencedPods fenced) throws IOException {
     var commands = new CriCommands(cri);
-    var objects = new ReferencedObjects(client);
+    var reader = offline.client(client);
+    var objects = new ReferencedObjects(reader);
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
-    var volumes = parts.add(Volumes.open(settings.data().resolve("pods"), client, settings.name(), memoryBytes,
+    var volumes = parts.add(Volumes.open(settings.data().resolve("pods"), reader, settings.name(), memoryBytes,
         ForwardClock.SYSTEM, PluginDirectories.HERE));
     var calls = new RuntimeMetrics(ForwardClock.SYSTEM);
     cri.reportTo(calls);
@@ -283,7 +312,7 @@ final class NodeAgent {
     metrics.add(podMetrics::families);
     return new PodDependencies(cri, cgroups, volumes, objects, new Environment(objects, allocatable),
         parts.add(Prober.start(commands, ForwardClock.SYSTEM, random)), new Hooks(commands, ForwardClock.SYSTEM),
-        devices(volumes.drivers(), devices.plugins()), devices.allocations(), podMetrics);
+        devices(volumes.drivers(), devices.plugins()), devices.allocations(), podMetrics, fenced);
   }
 
   private Devices devices(CsiDrivers storage, DevicePlugins plugins) throws IOException {
@@ -341,8 +370,8 @@ final class NodeAgent {
   }
 
   private void follow(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network) {
-    var here = Selection.ofFields("spec.nodeName=" + settings.name());
-    var pods = parts.add(TypedInformer.start(client, Pod.TYPE, here, random, StaticPods::removeMirrorMark));
+    var pods = parts.add(TypedInformer.start(
+        offline.client(client), Pod.TYPE, OfflineStart.podsOf(settings.name()), random, StaticPods::removeMirrorMark));
     pods.listen((before, after) -> {
       notify(node::podChanged, before.filter(pod -> !MirrorPods.isMirror(pod)),
           after.filter(pod -> !MirrorPods.isMirror(pod)));
@@ -350,7 +379,6 @@ final class NodeAgent {
     });
     pods.listen(network);
     pods.synced().join();
-    node.complete();
   }
 
   private static void notify(ObjectListener<Pod> listener, Optional<Pod> before, Optional<Pod> after) {
@@ -375,7 +403,8 @@ final class NodeAgent {
       metrics.add(member::metrics);
     }
     var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
-        new MetricSources(metrics::all, equipment.prober()::metrics), ForwardClock.SYSTEM));
+        new MetricSources(metrics::all, equipment.prober()::metrics),
+        NodeAccess.peerProbes(settings, nodes.lister())::probe, ForwardClock.SYSTEM));
     certificate.start(server::present);
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);

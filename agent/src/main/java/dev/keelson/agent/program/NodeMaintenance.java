@@ -11,6 +11,7 @@ import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.container.PodDependencies;
+import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
 import dev.keelson.agent.runtime.gc.RuntimeContents;
 import dev.keelson.agent.server.StatsProvider;
@@ -55,8 +56,7 @@ final class NodeMaintenance {
       AgentMetrics metrics) {
     var disks = new NodeDisks(pressed);
     var housekeeper = parts.add(GarbageCollector.start(
-        runtimeContents, podDependencies.cgroups(), gauge, this::podUids,
-        settings.containers().options().collection(logs, settings.data().resolve("reserve")),
+        runtimeContents, podDependencies.cgroups(), gauge, this::podUids, collection(logs),
         disks.logs(logs, settings, events), ForwardClock.SYSTEM));
     var dependencies =
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
@@ -65,6 +65,16 @@ final class NodeMaintenance {
     var evictor = parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,
         disks::evictionPressures, ForwardClock.SYSTEM));
     metrics.add(evictor::metrics);
+  }
+
+  /** The part of {@link #start} that is safe while pods are unknown. */
+  GarbageCollector rotateLogs(Path logs) {
+    return GarbageCollector.rotateLogs(
+        runtimeContents, podDependencies.cgroups(), gauge, collection(logs), ForwardClock.SYSTEM);
+  }
+
+  private GarbageCollectionSettings collection(Path logs) {
+    return settings.containers().options().collection(logs, settings.data().resolve("reserve"));
   }
 
   StatsProvider figures(LinuxMachine machine, Closer parts) {

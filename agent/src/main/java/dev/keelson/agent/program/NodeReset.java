@@ -1,6 +1,7 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.cgroup.CgroupRemoval;
+import dev.keelson.agent.fencing.GuardProcess;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.NativeLinux;
@@ -17,6 +18,7 @@ import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.proxy.IptablesRemoval;
 import dev.keelson.agent.node.AddressDetection;
 import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.agent.offline.StateFile;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.containerd.ToolPaths;
@@ -40,7 +42,8 @@ import java.util.stream.Stream;
  */
 public final class NodeReset {
   /** The entries of a data directory, in the order in which they may be deleted. */
-  public static final List<String> DATA_ENTRIES = List.of("containerd", "containerd.log", "containerd.log.1", "pods",
+  public static final List<String> DATA_ENTRIES = List.of(StateFile.NAME,
+      "containerd", "containerd.log", "containerd.log.1", "pods",
       "volumes", "devices", "reports", "reserve", "images", "image-pulls", "imported-images.json", "servers.json",
       "pki", StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, AddressDetection.FALLBACK_FILE,
       NodeDns.DISABLED_FILE, Baseline.FILE + ".new", Baseline.FILE, "lock");
@@ -83,7 +86,7 @@ public final class NodeReset {
         || Files.exists(NodeAgent.CONTAINERD_STATE) || Files.exists(Connections.DNS_HANDOVER);
   }
 
-  /** Removes the processes, mounts and control groups of pods, containerd and the DNS server. */
+  /** Removes the processes, mounts and control groups of pods, containerd, the DNS server and the guard. */
   public void removePods() throws IOException, InterruptedException {
     var pods = podUids();
     for (var socket : baseline.otherRuntimes()) {
@@ -101,6 +104,7 @@ public final class NodeReset {
       }
       MachineProcesses.terminate(processes, grace);
     }
+    GuardProcess.terminate(NodeFencing.DIRECTORY);
     containerd.removeShims(linux);
     Scopes.stopAll();
     if (!groups.remove(pods)) {
@@ -177,6 +181,7 @@ public final class NodeReset {
         // Another program has put files into the directory, or has mounted it.
       }
     }
+    files.delete(NodeFencing.DIRECTORY);
     files.delete(NodeAgent.CONTAINERD_STATE);
   }
 

@@ -34,6 +34,7 @@ public final class Reports implements AutoCloseable {
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(50);
   private static final int CATCH_UP_LOOKS = 600;
+  private static final int FLUSH_LOOKS = 100;
 
   /** What API servers say of a write that others were quicker than, several times in a row. */
   private static final String MODIFIED = "the object has been modified";
@@ -98,6 +99,19 @@ public final class Reports implements AutoCloseable {
       for (int i = 0; i < CATCH_UP_LOOKS && found.values().stream().anyMatch(unsent.get()::isKept); i++) {
         Thread.sleep(CATCH_UP_PAUSE);
       }
+    }
+  }
+
+  /** The reports that an earlier agent could not write. */
+  public Map<ObjectKey, Report> inherited() {
+    return unsent.map(UnsentReports::found).orElse(Map.of());
+  }
+
+  /** Retries all failed reports at once, and waits a few seconds at most until they are written. */
+  public void flush() throws InterruptedException {
+    newest.keySet().forEach(keys::add);
+    for (int i = 0; i < FLUSH_LOOKS && !areWritten(); i++) {
+      Thread.sleep(CATCH_UP_PAUSE);
     }
   }
 

@@ -45,6 +45,16 @@ public final class GarbageCollector implements AutoCloseable {
     return keeper;
   }
 
+  /** Only rotates the logs of running containers, for a node that does not know all of its pods. */
+  public static GarbageCollector rotateLogs(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
+      GarbageCollectionSettings settings, InstantSource clock) {
+    var keeper = new GarbageCollector(
+        new GarbageCollection(runtimeContents, cgroups, gauge, Set::of, settings, Optional.empty(), clock), clock);
+    keeper.due.add(CleanupTask.LOGS);
+    keeper.worker.start();
+    return keeper;
+  }
+
   /** Removes all terminated containers and unused images. Returns when it is done. */
   public void reclaim() {
     work.reclaim();

@@ -1,0 +1,117 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.node.Heartbeats;
+import dev.keelson.agent.node.NodeEvents;
+import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.offline.OfflineStart;
+import dev.keelson.agent.offline.StateFile;
+import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.runtime.container.Inventory;
+import dev.keelson.agent.runtime.container.PodDependencies;
+import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.runtime.gc.GarbageCollector;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects the offline start to the node's registration, status reports and events. Used by the starting thread. */
+final class NodeOffline {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeOffline.class);
+
+  /** Long enough to switch from a dead server to another. The container runtime starts meanwhile. */
+  private static final Duration SERVER_WAIT = Duration.ofSeconds(6);
+
+  private final String nodeName;
+  private final Closer parts;
+  private final OfflineStart start;
+  private final CompletableFuture<Void> timeout = new CompletableFuture<>();
+
+  NodeOffline(AgentSettings settings, boolean enabled, ApiClient client, SecureRandom random, Closer parts) {
+    this.nodeName = settings.name();
+    this.parts = parts;
+    // The CAs are read for each write. After their rotation, a new annotation of the Node causes one.
+    var file = new StateFile(settings.data(),
+        () -> settings.name() + "\n" + Certificates.pem(new ServingIdentity(settings).authorities()), random);
+    this.start = parts.add(enabled && !Files.exists(settings.data().resolve(StoredRegistration.REMOVED_FILE))
+        ? OfflineStart.open(file, nodeName, client) : OfflineStart.disabled(file, nodeName, client));
+    var _ = timeout.completeOnTimeout(null, SERVER_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** See {@link OfflineStart#client}. */
+  ApiClient client(ApiClient api) {
+    return start.client(api);
+  }
+
+  /** See {@link OfflineStart#current}. */
+  CompletableFuture<Void> current() {
+    return start.current();
+  }
+
+  BiConsumer<ObjectKey, Report> reports(BiConsumer<ObjectKey, Report> next) {
+    return next.andThen(start::reported);
+  }
+
+  /** Returns true when the node has registered, or false when it runs from its saved state instead. */
+  boolean awaitCluster(Heartbeats heartbeats, Reports reports, PodDependencies equipment, EventRecorder events)
+      throws CriFailure, InterruptedException {
+    reports.inherited().forEach(start::reported);
+    var inventory = Inventory.read(equipment.cri());
+    var summary = start.begin(inventory.sandboxes().stream().map(Inventory::podUid)
+        .filter(uid -> inventory.sandbox(uid).isPresent()).collect(Collectors.toSet()), timeout);
+    if (summary.isEmpty()) {
+      awaitRegistered(heartbeats);
+      return true;
+    }
+    LOG.info("No API server is reachable; {}", summary.get());
+    reports.inherited().forEach(reports::offer); // now, or they would replace newer ones
+    var since = ForwardClock.SYSTEM.instant();
+    var thread = Worker.thread("reconnection", () -> {
+      try {
+        awaitRegistered(heartbeats);
+        reports.flush(); // The API still has the pods' former addresses.
+        start.end();
+        events.record(NodeEvents.reference(nodeName), EventType.WARNING, "StartedOffline",
+            "Node %s reached no API server for %d s after its start; %s".formatted(nodeName,
+                Duration.between(since, ForwardClock.SYSTEM.instant()).plus(SERVER_WAIT).toSeconds(), summary.get()));
+        equipment.volumes().renewTokens();
+      } catch (IOException failed) {
+        LOG.info("Failed to replace a saved service account token; will retry: {}", failed.getMessage());
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      }
+    });
+    thread.start();
+    parts.<AutoCloseable>add(thread::interrupt);
+    return false;
+  }
+
+  private void awaitRegistered(Heartbeats heartbeats) throws InterruptedException {
+    heartbeats.awaitRegistered();
+    LOG.info("Registered as node {}", nodeName);
+  }
+
+  /** Waits until the pods are those of the API. Any cleanup before that would remove the files of withheld pods. */
+  void awaitCurrent(Supplier<GarbageCollector> logRotation) {
+    if (!current().isDone()) {
+      try (var _ = logRotation.get()) {
+        current().join();
+      }
+    }
+  }
+}
