@@ -1,12 +1,14 @@
 package dev.keelson.setup.status;
 
 import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.Health;
 import dev.keelson.orchestrator.operations.status.MemberFindings;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.operations.status.Topic;
 import dev.keelson.orchestrator.pki.Kubeconfig;
+import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,8 @@ import java.util.concurrent.CompletionException;
 final class ClusterCheck {
   /** From the server's cache, which also works without a quorum. */
   private static final String NODES = "/api/v1/nodes?resourceVersion=0";
+  private static final String NODE_WARNINGS =
+      "/api/v1/namespaces/default/events?fieldSelector=involvedObject.kind%3DNode,type%3DWarning";
 
   private ClusterCheck() {}
 
@@ -53,6 +57,12 @@ final class ClusterCheck {
         report.nodes(list.path("items").valueStream().map(Node::of).toList());
       } catch (CompletionException failed) {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
+      }
+      if (view.hasQuorum()) {
+        // Events are history, so the verdict does not depend on whether they can be read.
+        FailoverFindings.addEvents(report, servers.start(view.url(), () -> client.read(NODE_WARNINGS))
+            .thenApply(list -> list.path("items").valueStream().map(Event::of).toList())
+            .exceptionally(_ -> List.of()).join());
       }
       Topic.all().forEach(topic -> topic.check(report, view));
     }, () -> unanswered(report, answer.failures(), remedy));

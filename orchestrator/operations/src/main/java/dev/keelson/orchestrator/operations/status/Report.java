@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.operations.status;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
@@ -72,6 +74,7 @@ public final class Report {
     var notReady = new ArrayList<String>();
     var strained = new ArrayList<String>();
     var withoutNetwork = new ArrayList<String>();
+    var fenced = new ArrayList<String>();
     for (var node : nodes) {
       var name = node.name();
       var conditions = node.status().conditions().stream().filter(NodeCondition::isTrue).map(NodeCondition::type)
@@ -80,6 +83,13 @@ public final class Report {
       var pressures = conditions.stream().filter(type -> type.endsWith("Pressure")).toList();
       var words = new ArrayList<>(List.of(ready ? "Ready" : "NotReady"));
       words.addAll(pressures);
+      var lost = node.status().conditions().stream()
+          .filter(each -> !ready && each.type().equals("Ready") && each.reason().equals(Machines.LOST)).findFirst();
+      lost.map(NodeCondition::reason).ifPresent(words::add);
+      if (node.spec().taints().stream().anyMatch(taint -> taint.key().equals(Fencing.TAINT))) {
+        words.add("Fenced");
+        fenced.add(name);
+      }
       if (node.spec().unschedulable()) {
         words.add("SchedulingDisabled");
       }
@@ -87,7 +97,9 @@ public final class Report {
           .put("address", node.status().addresses().stream().map(NodeAddress::address).findFirst().orElse(""))
           .put("version", node.status().nodeInfo().kubeletVersion())
           .put("release", VersionFindings.ofAgent(node.status().nodeInfo()).orElse(null));
-      if (!ready) {
+      if (lost.isPresent()) {
+        problem(Health.DEGRADED, "The machine of node " + name + " is lost: " + lost.get().message());
+      } else if (!ready) {
         (ClusterNetwork.awaitsPlugin(node) ? withoutNetwork : notReady).add(name);
       } else if (!pressures.isEmpty()) {
         strained.add(name);
@@ -95,6 +107,10 @@ public final class Report {
     }
     if (!notReady.isEmpty()) {
       problem(Health.DEGRADED, subject(notReady) + " not Ready; \"kubectl describe node\" says why.");
+    }
+    if (!fenced.isEmpty()) {
+      problem(Health.DEGRADED, subject(fenced) + " fenced; pods that request fencing were stopped there, because the"
+          + " lease was not renewed.");
     }
     if (!withoutNetwork.isEmpty()) {
       problem(Health.DEGRADED, subject(withoutNetwork) + " waiting for a pod network; the cluster has"

@@ -9,6 +9,8 @@ public interface Topic {
   /** In the order of their lines. */
   static List<Topic> all() {
     return List.of(
+        new FailoverFindings(),
+        new RepairFindings(),
         new BackupFindings(),
         new VersionFindings(),
         new ManifestFindings());
