@@ -42,6 +42,9 @@ public final class Informer implements AutoCloseable {
   /** While the API is down: such attempts cost it nothing, and work must resume within seconds when it is back. */
   private static final Duration OUTAGE_PAUSE_MAX = Duration.ofSeconds(2);
 
+  /** After a broken watch: the client may have switched servers, and must learn of the dead one's endpoints soon. */
+  private static final Duration RECONNECT_PAUSE = Duration.ofMillis(300);
+
   private final ApiClient client;
   private final ResourceType type;
   private final Selection selection;
@@ -132,9 +135,10 @@ public final class Informer implements AutoCloseable {
         relist(refused);
       } catch (Unreachable broken) {
         LOG.debug("{}: {}", type, broken.getMessage());
+        boolean wasWatching = !version.isEmpty();
         // The store may be restored meanwhile and pass this version again, so that no server could tell.
         version = "";
-        pause(OUTAGE_PAUSE_MAX);
+        pause(wasWatching ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
       } catch (RuntimeException broken) {
         if (!closed) {
           LOG.error("Failed to watch {}; will list it again", type, broken);
