@@ -45,6 +45,7 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
     /** Peers that have not responded yet. */
     final Set<String> asked = ConcurrentHashMap.newKeySet();
     volatile Node node;
+    volatile boolean local;
 
     Machine(Node node, InetSocketAddress address, LossDetector detector, Consumer<Machine> work) {
       this.node = node;
@@ -81,7 +82,8 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
 
   private void watch(Machine machine) {
     if (peers.isThisMachine(machine.address.getAddress())) {
-      return; // so it never counts as answering, and is never asked for a second opinion
+      machine.local = true;
+      return;
     }
     var detector = machine.detector;
     try {
@@ -109,6 +111,12 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
         .toList();
     others.stream().limit(Machines.isServer(node) ? PEERS_FOR_SERVER : PEERS).map(Node::name)
         .forEach(peer -> ask(machine, inquiry, peer, () -> peers.ask(peer, node.name())));
+    // The local agent may use the silent server too, but its result is no second opinion.
+    machines.values().stream().filter(other -> other.local && Machines.isServer(node)).map(other -> other.node.name())
+        .forEach(own -> ask(machine, inquiry, own, () -> {
+          var _ = peers.ask(own, node.name());
+          return Reachability.UNKNOWN;
+        }));
     // With two servers and a witness, there may be no third agent.
     if (others.isEmpty()) {
       ask(machine, inquiry, "the store's majority",

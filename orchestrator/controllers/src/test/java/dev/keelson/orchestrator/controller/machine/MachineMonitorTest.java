@@ -85,7 +85,10 @@ class MachineMonitorTest {
 
   private static Node node(String name, String address) {
     return Node.of(Yaml.object("""
-        metadata: {name: %s, annotations: {keelson.dev/failover-agent: v2}}
+        metadata:
+          name: %s
+          annotations: {keelson.dev/failover-agent: v2}
+          labels: {node-role.kubernetes.io/control-plane: ''}
         status:
           addresses: [{type: InternalIP, address: %s}]
           conditions: [{type: Ready, status: 'True'}]
