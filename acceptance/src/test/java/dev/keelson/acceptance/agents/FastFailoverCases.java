@@ -9,25 +9,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** With {@code --failover=fast}, a dead machine loses its stateless pods, and a machine that answers keeps them. */
 abstract class FastFailoverCases {
-  private static final String DEPLOY = """
-      kubectl apply -f - <<'END' && kubectl expose deployment %1$s --port=80 && kubectl rollout status deploy/%1$s
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: %1$s}
-      spec:
-        selector: {matchLabels: {app: %1$s}}
-        template:
-          metadata: {labels: {app: %1$s}}
-          spec:
-            terminationGracePeriodSeconds: 1
-            tolerations: [%3$s]
-            containers: [{name: c, image: busybox, imagePullPolicy: IfNotPresent, command: [sleep, "3600"]}]
-            affinity:
-              nodeAffinity:
-                preferredDuringSchedulingIgnoredDuringExecution:
-                - {weight: 100, preference: {matchFields: [{key: metadata.name, operator: In, values: [%2$s]}]}}
-      END""";
-
   private static final String PODS =
       "kubectl get pods -o jsonpath='{.items[*].metadata.uid} {.items[*].metadata.deletionTimestamp}'";
   private static final String LOSSES = "kubectl get events -A --field-selector=reason=MachineLost"
@@ -90,7 +71,24 @@ abstract class FastFailoverCases {
   }
 
   private void deploy(String name, String node, String toleration) {
-    nodes.succeeds(DEPLOY.formatted(name, node, toleration));
+    nodes.succeeds("""
+        kubectl apply -f - <<'END' && kubectl expose deployment %1$s --port=80 && kubectl rollout status deploy/%1$s
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: %1$s}
+        spec:
+          selector: {matchLabels: {app: %1$s}}
+          template:
+            metadata: {labels: {app: %1$s}}
+            spec:
+              terminationGracePeriodSeconds: 1
+              tolerations: [%3$s]
+              containers: [{name: c, image: busybox, imagePullPolicy: IfNotPresent, command: [sleep, "3600"]}]
+              affinity:
+                nodeAffinity:
+                  preferredDuringSchedulingIgnoredDuringExecution:
+                  - {weight: 100, preference: {matchFields: [{key: metadata.name, operator: In, values: [%2$s]}]}}
+        END""".formatted(name, node, toleration));
     nodes.until(node, endpoints(name));
   }
 
