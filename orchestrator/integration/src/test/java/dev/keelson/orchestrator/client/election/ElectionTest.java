@@ -207,7 +207,11 @@ class ElectionTest {
             if (method.getName().equals("create")) {
               throw new Refusal(Reason.UNKNOWN, "etcdserver: mvcc: database space exceeded", Details.NONE);
             }
-            return method.invoke(api.admin(), arguments);
+            try {
+              return method.invoke(api.admin(), arguments);
+            } catch (InvocationTargetException failed) {
+              throw failed.getCause();
+            }
           });
       var servers = new FakeServers("b");
       servers.report("a", Servers.State.NOT_LOST);
