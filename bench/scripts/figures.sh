@@ -17,8 +17,13 @@ bench_nodes() {
   command -v kubectl >/dev/null || die "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools"
   need_benchmarks
   why=$(nodes_possible) || die "cannot start real nodes: $why"
-  [[ -n ${KEELSON_RUN:-} ]] || exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
-    KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
+  # The cluster is wiped at the end, so it must never be the caller's, nor share its network and ports.
+  if [[ ${run:?} != target/bench ]]; then
+    ! grep -qsxF -- "${KEELSON_NETWORK:-}" "$run/network" || unset KEELSON_NETWORK
+    ! grep -qsxF -- "${KEELSON_PORT_BASE:-}" "$run/port-base" || unset KEELSON_PORT_BASE
+    exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
+      KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
+  fi
   trap 'machines down; cluster_down --wipe' EXIT
   say "this takes about ten minutes"
   figure measurement result
