@@ -44,6 +44,8 @@ static char request[PODS_MAX * (DIRECTORY_MAX + 24)];
 static size_t request_length;
 static long long last_request;
 static bool dismissed;
+static const char *unarmed_device;
+static int watchdog_seconds;
 static int watchdog = -1;
 static char notes[1024];
 static volatile sig_atomic_t terminating;
@@ -198,6 +200,9 @@ static const char *apply_request(void) {
   pod_count = count;
   dismissed = count == 0;
   last_request = now();
+  /* Not at the start: an agent that stalls or exits before its first request must not cause a reset. */
+  if (unarmed_device) arm_watchdog(unarmed_device, watchdog_seconds);
+  unarmed_device = NULL;
   return NULL;
 }
 
@@ -259,7 +264,10 @@ int main(int argc, char **argv) {
   protect_self();
   struct pollfd sockets[] = {{listen_at(argv[1]), POLLIN, 0}, {-1, POLLIN, 0}};
   struct pollfd *listener = &sockets[0], *client = &sockets[1];
-  if (argc == 4) arm_watchdog(argv[2], atoi(argv[3]));
+  if (argc == 4) {
+    unarmed_device = argv[2];
+    watchdog_seconds = atoi(argv[3]);
+  }
   last_request = now();
   dprintf(STDOUT_FILENO, "ready\n");
   for (;;) {
@@ -271,8 +279,7 @@ int main(int argc, char **argv) {
         pod_count = terminating = 0;
         dismissed = true;
       }
-      /* Before its first request, a restarted guard does not know which pods it would have to kill. */
-      if (pod_count > 0 || dismissed) write_watchdog('.');
+      write_watchdog('.');
     }
     if (poll(sockets, 2, wait) <= 0) continue;
     if (listener->revents || !serve(client->fd)) {

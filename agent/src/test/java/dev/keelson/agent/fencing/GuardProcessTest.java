@@ -151,6 +151,18 @@ final class GuardProcessTest {
   }
 
   @Test
+  void the_watchdog_is_neither_started_nor_stopped_before_the_first_request() throws Exception {
+    var device = Files.createFile(directory.resolve("device"));
+    var process = Tools.HERE.start(programs + "/mock/keelson-guard", directory + "/guard.sock", device.toString(), "4");
+    try (var output = process.inputReader()) {
+      assertEquals("ready", output.readLine());
+    }
+    GuardProcess.terminate(directory);
+    assertEquals(0, process.waitFor());
+    assertEquals("", Files.readString(device));
+  }
+
+  @Test
   void an_unusable_watchdog_is_an_error_only_if_it_was_named() throws Exception {
     var file = Files.writeString(directory.resolve("file"), "data");
     assertTrue(guard("keelson-guard", file, false).cover(Map.of(pod(1), NEVER)));
