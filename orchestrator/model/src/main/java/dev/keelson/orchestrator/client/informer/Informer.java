@@ -45,6 +45,9 @@ public final class Informer implements AutoCloseable {
   /** After a broken watch: the client may have switched servers, and must learn of the dead one's endpoints soon. */
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(300);
 
+  /** Longer lists get the usual pause, because all nodes of a large cluster would request them at once. */
+  private static final int RECONNECT_OBJECTS_MAX = 500;
+
   private final ApiClient client;
   private final ResourceType type;
   private final Selection selection;
@@ -135,10 +138,10 @@ public final class Informer implements AutoCloseable {
         relist(refused);
       } catch (Unreachable broken) {
         LOG.debug("{}: {}", type, broken.getMessage());
-        boolean wasWatching = !version.isEmpty();
+        boolean soon = !version.isEmpty() && objects.keys().size() <= RECONNECT_OBJECTS_MAX;
         // The store may be restored meanwhile and pass this version again, so that no server could tell.
         version = "";
-        pause(wasWatching ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
+        pause(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
       } catch (RuntimeException broken) {
         if (!closed) {
           LOG.error("Failed to watch {}; will list it again", type, broken);

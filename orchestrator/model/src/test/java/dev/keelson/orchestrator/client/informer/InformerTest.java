@@ -30,6 +30,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class InformerTest {
@@ -66,6 +68,39 @@ final class InformerTest {
             }
           };
         });
+  }
+
+  @Test
+  void after_a_broken_watch_long_lists_are_spread_over_more_time() throws InterruptedException {
+    assertEquals(300, jitterMillisAfterBrokenWatch(500));
+    assertEquals(800, jitterMillisAfterBrokenWatch(501));
+  }
+
+  private static long jitterMillisAfterBrokenWatch(int objects) throws InterruptedException {
+    var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
+        (_, method, _) -> {
+          if (!method.getName().equals("list")) {
+            throw new Unreachable("connection reset", new IOException());
+          }
+          return new ObjectPage(
+              IntStream.range(0, objects).mapToObj(i -> Yaml.object("metadata: {name: n" + i + "}")).toList(), "1");
+        });
+    var bounds = new LinkedBlockingQueue<Long>();
+    var random = new RandomGenerator() {
+      @Override
+      public long nextLong() {
+        return 0;
+      }
+
+      @Override
+      public long nextLong(long bound) {
+        bounds.add(bound);
+        return 0;
+      }
+    };
+    try (var _ = Informer.start(server, ResourceTypes.NODES, Selection.ALL, random)) {
+      return bounds.take();
+    }
   }
 
   /** As a pod of a stateful set: whoever compares what it looks like must not take it for the one before. */
