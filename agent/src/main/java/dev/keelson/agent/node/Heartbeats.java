@@ -99,13 +99,8 @@ public final class Heartbeats implements AutoCloseable {
   public void nodeChanged(Optional<Node> before, Optional<Node> after) {
     after.or(() -> before).map(Node::name).filter(keepers::containsKey)
         .filter(_ -> !before.map(Heartbeats::capacity).equals(after.map(Heartbeats::capacity))
-            || (isLost(after) && !isLost(before)))
+            || (after.filter(Machines::isLost).isPresent() && before.filter(Machines::isLost).isEmpty()))
         .ifPresent(due::add);
-  }
-
-  private static boolean isLost(Optional<Node> node) {
-    return node.flatMap(each -> each.status().condition("Ready"))
-        .filter(ready -> ready.reason().equals(Machines.LOST)).isPresent();
   }
 
   private static Map<String, String> capacity(Node node) {

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,18 +66,13 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
     if (PodClaims.any(pod)) {
       return Optional.of("has resource claims");
     }
-    return spec.volumes().stream().filter(volume -> !isLocal(volume) && !isClaim(volume)).findFirst()
-        .map(volume -> "volume " + volume.name() + " may be used elsewhere");
+    return spec.volumes().stream().filter(volume -> !isLocal(volume) && VolumeClaims.nameIn(pod, volume).isEmpty())
+        .findFirst().map(volume -> "volume " + volume.name() + " may be used elsewhere");
   }
 
   static List<ObjectKey> claims(Pod pod) {
-    return pod.spec().volumes().stream().filter(StartPlan::isClaim).map(volume -> new ObjectKey(pod.namespace(),
-        volume.hasEphemeral() ? pod.name() + "-" + volume.name() : volume.persistentVolumeClaim().claimName()))
-        .toList();
-  }
-
-  private static boolean isClaim(Volume volume) {
-    return volume.hasPersistentVolumeClaim() || volume.hasEphemeral();
+    return pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream())
+        .map(name -> new ObjectKey(pod.namespace(), name)).toList();
   }
 
   private static boolean isLocal(Volume volume) {

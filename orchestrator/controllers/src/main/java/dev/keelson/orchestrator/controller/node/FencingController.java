@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 public final class FencingController implements Controller {
   public static final String NAME = "fencing";
 
-  private static final String LEASES = "kube-node-lease";
-
   private final ControllerContext context;
   private final Time time;
   private final Lister<Node> nodes;
@@ -51,7 +49,7 @@ public final class FencingController implements Controller {
   public void watch(Sources sources) {
     sources.on(Pod.TYPE, pod -> Fencing.isRequested(pod) && !pod.spec().nodeName().isEmpty()
         ? Stream.of(ObjectKey.of(pod.spec().nodeName())) : Stream.empty());
-    sources.on(Lease.TYPE, lease -> lease.namespace().equals(LEASES) && fencers.containsKey(lease.name())
+    sources.on(Lease.TYPE, lease -> lease.namespace().equals(Heartbeats.LEASES) && fencers.containsKey(lease.name())
         ? Stream.of(ObjectKey.of(lease.name())) : Stream.empty());
     sources.onEach(Node.TYPE);
   }
@@ -68,7 +66,8 @@ public final class FencingController implements Controller {
     // Before the Lease is read, so that its next change wakes this key.
     var fencer = fencers.computeIfAbsent(key.name(),
         _ -> new NodeFencer(context.client(), context.events(), context.clock(), time, this::volumesOf));
-    return fencer.check(node.get(), leases.get(new ObjectKey(LEASES, key.name())).orElse(Lease.ABSENT), onNode);
+    var lease = leases.get(new ObjectKey(Heartbeats.LEASES, key.name())).orElse(Lease.ABSENT);
+    return fencer.check(node.get(), lease, onNode);
   }
 
   private Stream<String> volumesOf(Pod pod) {

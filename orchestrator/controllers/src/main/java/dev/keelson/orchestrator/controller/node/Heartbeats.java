@@ -15,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * thread counts the zones while others wait for the result.
  */
 final class Heartbeats {
-  private static final String LEASES = "kube-node-lease";
+  static final String LEASES = "kube-node-lease";
   private static final ZoneStates NEVER = new ZoneStates(Map.of(), Instant.MIN);
 
   private final Lister<Node> nodes;

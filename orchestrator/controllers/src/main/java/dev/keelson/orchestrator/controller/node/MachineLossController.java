@@ -69,22 +69,18 @@ public final class MachineLossController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(Lease.TYPE, (before, after) -> {
-      if (before.isPresent() && after.isPresent() && after.get().namespace().equals("kube-node-lease")
+      if (before.isPresent() && after.isPresent() && after.get().namespace().equals(Heartbeats.LEASES)
           && !before.get().spec().renewTimeText().equals(after.get().spec().renewTimeText())) {
         machines.heartbeat(after.get().name());
       }
     });
     sources.on(Node.TYPE, (before, after) -> {
-      if (before.filter(MachineLossController::isMarked).isPresent()) {
-        after.filter(node -> !isMarked(node)).map(Node::name).ifPresent(machines::heartbeat);
+      if (before.filter(Machines::isLost).isPresent()) {
+        after.filter(node -> !Machines.isLost(node)).map(Node::name).ifPresent(machines::heartbeat);
       }
     });
     sources.onEach(Node.TYPE);
     machines.onLoss(node -> sources.wake(ObjectKey.of(node)));
-  }
-
-  private static boolean isMarked(Node node) {
-    return node.status().condition("Ready").filter(ready -> ready.reason().equals(Machines.LOST)).isPresent();
   }
 
   @Override
@@ -97,7 +93,7 @@ public final class MachineLossController implements Controller {
       return Outcome.SETTLED;
     }
     var now = context.clock().instant();
-    if (!isMarked(node.get())) {
+    if (!Machines.isLost(node.get())) {
       markedSince.remove(key);
       if (loss.get().silence().compareTo(SILENCE_MAX) <= 0 && !holdsBack(node.get(), now)) {
         mark(node.get(), loss.get(), now);

@@ -44,6 +44,11 @@ public final class Machines {
         || IpSyntax.parse(host).filter(ip -> addresses(node).anyMatch(ip::equals)).isPresent();
   }
 
+  /** Whether the servers have declared the node's machine dead, and its agent has not reported since. */
+  public static boolean isLost(Node node) {
+    return node.status().condition("Ready").filter(ready -> ready.reason().equals(LOST)).isPresent();
+  }
+
   public static boolean isServer(Node node) {
     return node.metadata().labels().containsKey("node-role.kubernetes.io/control-plane");
   }
