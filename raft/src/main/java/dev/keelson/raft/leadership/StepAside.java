@@ -96,8 +96,10 @@ public final class StepAside {
   private Participation decide(Set<Long> voters, boolean leads) {
     boolean isSpare = Fitness.suffice(others.values(), voters.size());
     turnsWithoutMajority = isDiskShort && !isSpare ? turnsWithoutMajority + 1 : 0;
-    if ((voters.contains(selfId) && voters.size() < 3) || turnsWithoutMajority > patienceTurns) {
-      return Participation.NEEDED;
+    boolean votes = voters.contains(selfId);
+    if ((votes && voters.size() < 3) || turnsWithoutMajority > patienceTurns) {
+      // A learner must raise no alarm. It does not stay aside either, because it may have missed its promotion.
+      return votes ? Participation.NEEDED : Participation.NORMAL;
     }
     if (!isDiskShort) {
       return Participation.NORMAL;
