@@ -289,11 +289,11 @@ public final class RatisReplica implements Replica {
     return ticker.stepAside.participation();
   }
 
-  /** By the newest configuration in this member's log, committed or not. */
   Configuration configuration() {
     return node.configuration();
   }
 
+  /** By the newest configuration in this member's log, committed or not. */
   boolean isVoter(long memberId) {
     return node.isVoter(memberId);
   }
