@@ -62,9 +62,12 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
 
   /** The disk space that would be left beside a second store of this size. */
   public long spareBytes() throws IOException {
+    long free = Files.getFileStore(unlocked().path()).getUsableSpace();
+    if (Files.notExists(unlocked().store())) {
+      return free; // the operator has deleted it
+    }
     try (var files = Files.walk(unlocked().store())) {
-      return Files.getFileStore(unlocked().path()).getUsableSpace()
-          - files.mapToLong(file -> file.toFile().length()).sum();
+      return free - files.mapToLong(file -> file.toFile().length()).sum();
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }

@@ -31,6 +31,7 @@ public final class MemberReports {
   private static final String PAGE = "/keelson/status";
   private static final String NEWEST_FORMAT = "newestFormat";
   private static final String DAMAGE = "damage";
+  private static final String ASIDE = "steppedAside";
   /** Less than the 5 s that etcdctl waits. */
   private static final Duration FORMAT_ANSWER_MAX = Duration.ofSeconds(4);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -87,9 +88,14 @@ public final class MemberReports {
     return Optional.ofNullable(source).flatMap(known -> known.store.damage());
   }
 
-  /** Whether the member of that report follows a leader, and has found no damage. */
+  /** Whether the cluster has an alarm, as far as this member knows. */
+  public boolean hasAlarm() {
+    return !own().path("alarms").isEmpty();
+  }
+
+  /** Whether the member of that report follows a leader, takes its entries, and has found no damage. */
   public static boolean isHealthy(ObjectNode report) {
-    return !report.path("leader").asText().isEmpty() && !report.has(DAMAGE);
+    return !report.path("leader").asText().isEmpty() && !report.path(ASIDE).asBoolean() && !report.has(DAMAGE);
   }
 
   /** This member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
@@ -104,7 +110,7 @@ public final class MemberReports {
         .put("commitIndex", raft.commitIndex()).put("appliedIndex", raft.appliedIndex())
         .put("dbSizeBytes", known.store.sizeBytes()).put("dbSizeInUseBytes", known.store.sizeInUseBytes())
         .put("quotaBytes", known.quotaBytes).put("format", known.store.format())
-        .put("revision", known.store.revision()).put("steppedAside", known.replica.isAside());
+        .put("revision", known.store.revision()).put(ASIDE, known.replica.isAside());
     damage().ifPresent(cause -> report.put(DAMAGE, cause));
     var matched = report.putObject("matchIndexes");
     var alarms = report.putArray("alarms");

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.DamagedMember;
+import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
@@ -44,6 +45,7 @@ final class ServerRepairTest {
   private final List<RunningMember> members = new ArrayList<>();
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final byte[] value = new byte[200_000];
+  private long quotaBytes;
 
   @TempDir
   Path home;
@@ -151,6 +153,32 @@ final class ServerRepairTest {
     assertEquals(2, damaged().copies().size());
   }
 
+  @Test
+  void a_full_disk_or_store_confirms_no_repair() throws Exception {
+    var report = members.getFirst().reports().own().put("leader", "1");
+    assertTrue(MemberReports.isHealthy(report));
+    assertFalse(MemberReports.isHealthy(report.put("steppedAside", true)));
+
+    members.get(1).close();
+    quotaBytes = 1;
+    var full = start(1, true);
+    full.ready().get(1, MINUTES);
+    assertTrue(assertThrows(Refusal.class, () -> store(full).create(KEY, value)).isStoreFull());
+    var answer = new RepairAdmission(full, store(full), 1, (_, _) -> { }, SystemTime.CLOCK)
+        .answer("check/%x/%x".formatted(full.members().clusterId(), members.getFirst().members().selfId()));
+    assertTrue(answer.reason().contains("has an alarm"), answer::toString);
+  }
+
+  @Test
+  void a_store_that_was_deleted_after_the_damage_does_not_prevent_the_repair() throws Exception {
+    long old = damageLog();
+    assertRefused(false, "--auto-repair=false");
+    Files.move(home.resolve("m0/member/store"), home.resolve("deleted"));
+    var successor = start(0, true);
+    successor.ready().get(1, MINUTES);
+    assertNotEquals(old, successor.members().selfId());
+  }
+
   private void assertRefused(boolean enabled, String reason) {
     var message = String.valueOf(assertThrows(UserError.class, () -> start(0, enabled)).getMessage());
     assertTrue(message.contains("raft-meta is empty") && message.contains(reason), message);
@@ -184,7 +212,7 @@ final class ServerRepairTest {
     var flags = List.of("--name=m" + index, "--data-dir=" + home.resolve("m" + index),
         "--wal-dir=" + home.resolve("log" + index), "--listen-client-urls=http://127.0.0.1:0",
         "--advertise-client-urls=http://127.0.0.1:2379", "--listen-peer-urls=" + urls.get(index),
-        "--initial-advertise-peer-urls=" + urls.get(index),
+        "--initial-advertise-peer-urls=" + urls.get(index), "--quota-backend-bytes=" + quotaBytes,
         "--initial-cluster=m0=" + urls.get(0) + ",m1=" + urls.get(1) + ",m2=" + urls.get(2));
     return ((Settings.Request.Start) Settings.read(flags, Map.of())).settings();
   }

@@ -78,6 +78,9 @@ final class RepairAdmission {
     }
     try {
       var known = history.read();
+      if (reports.hasAlarm()) { // the repair could not be recorded, so the server would restart for nothing
+        return RepairAnswer.later("the cluster has an alarm; free space, and run \"keelson-etcdctl alarm disarm\"");
+      }
       var plan = plan(known);
       var answer = plan.decide(id);
       return answer.allows() && parts.group(1).equals(REPLACE) ? replace(id, plan, known) : answer;
