@@ -22,7 +22,6 @@ import dev.keelson.orchestrator.operations.join.JoinDefaults;
 import dev.keelson.orchestrator.operations.manifests.ManifestServer;
 import dev.keelson.orchestrator.operations.manifests.ManifestWatcher;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
-import dev.keelson.orchestrator.operations.status.DiskShortage;
 import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
@@ -212,8 +211,6 @@ public final class ServerCommand implements Callable<Integer> {
       started.join().member().reports().extend(report -> report.put(FailoverFindings.FIELD, failover.mode));
       closing.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK)));
-      closing.add(
-          DiskShortage.watch(server, started.join().member().members(), settings.member().name(), SystemTime.CLOCK));
       StorePages.addTo(server.routes(), started.join().member());
       new ServerKeys(requireNonNull(spec), settings, certDir)
           .addTo(server, flags.advertisedUrl(), started.join(), closing);

@@ -20,6 +20,7 @@ import dev.keelson.orchestrator.operations.shared.KeyCheck;
 import dev.keelson.orchestrator.operations.shared.KeyHandover;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
 import dev.keelson.orchestrator.operations.shared.Witnesses;
+import dev.keelson.orchestrator.operations.status.DiskShortage;
 import dev.keelson.orchestrator.operations.status.ServerEvents;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -203,6 +204,8 @@ final class ServerStart {
   void finish(Started started, ApiServer server, ClusterKeys keys, Closer closing)
       throws IOException, InterruptedException {
     var members = new StoreMembers(started.member().members());
+    var events = closing.add(ServerEvents.start(server, settings.member().name(), SystemTime.CLOCK));
+    DiskShortage.watch(server, members.local(), settings.member().name(), events);
     if (awaitsPromotion.get()) {
       retry(started, "become a voting member", members::promoteSelf);
       join.promoted();
@@ -215,7 +218,6 @@ final class ServerStart {
         () -> new Witnesses(started.store()).servers(members.list()).stream().map(member -> member.name()).toList())
         .start());
     closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
-    var events = closing.add(ServerEvents.start(server, settings.member().name(), SystemTime.CLOCK));
     repair.serve(started.member(), started.store(),
         (reason, message) -> events.record(settings.member().name(), EventType.WARNING, reason, message));
     closing.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));

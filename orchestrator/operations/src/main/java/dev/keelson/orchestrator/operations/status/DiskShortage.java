@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.operations.status;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.server.ApiServer;
-import java.time.InstantSource;
 import java.util.Set;
 
 /** A server's part when a member is short of disk space: it sends clients elsewhere, and records the events. */
@@ -17,9 +16,7 @@ public final class DiskShortage {
     this.events = events;
   }
 
-  /** Closing the result ends the events. */
-  public static AutoCloseable watch(ApiServer server, LocalMembers members, String ownName, InstantSource clock) {
-    var events = ServerEvents.start(server, ownName, clock);
+  public static void watch(ApiServer server, LocalMembers members, String ownName, ServerEvents events) {
     server.suspension().when(members::isAside);
     members.onAside(new DiskShortage(members, events)::othersChanged);
     members.onOwnDisk((change, freeBytes) -> {
@@ -31,7 +28,6 @@ public final class DiskShortage {
             events.record(ownName, EventType.NORMAL, "DiskAlarmCleared", "The server has disarmed NOSPACE" + free);
       }
     });
-    return events;
   }
 
   /** A server that has stepped aside cannot write, so the leader's server records that. */

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import java.time.Instant;
 import java.util.Comparator;
@@ -16,7 +17,7 @@ public final class FailoverFindings implements Topic {
   private static final String MIXED = "mixed";
   private static final String EVENTS = "failoverEvents";
   private static final int EVENTS_MAX = 4;
-  private static final Set<String> REASONS = Set.of("MachineLost", "FailoverHeldBack", "NodeFenced",
+  private static final Set<String> REASONS = Set.of(Machines.LOST, "FailoverHeldBack", "NodeFenced",
       "FencingLeaseExpired", "FencingGuardFailed", "StartedOffline");
 
   /** Adds the latest of the nodes' events that are about failover. */

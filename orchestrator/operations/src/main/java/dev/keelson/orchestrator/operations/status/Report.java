@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.liveness.Machines;
-import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
@@ -83,10 +83,9 @@ public final class Report {
       var pressures = conditions.stream().filter(type -> type.endsWith("Pressure")).toList();
       var words = new ArrayList<>(List.of(ready ? "Ready" : "NotReady"));
       words.addAll(pressures);
-      var lost = node.status().conditions().stream()
-          .filter(each -> !ready && each.type().equals("Ready") && each.reason().equals(Machines.LOST)).findFirst();
+      var lost = node.status().condition("Ready").filter(_ -> Machines.isLost(node));
       lost.map(NodeCondition::reason).ifPresent(words::add);
-      if (node.spec().taints().stream().anyMatch(taint -> taint.key().equals(Fencing.TAINT))) {
+      if (FencedNodes.isFenced(node)) {
         words.add("Fenced");
         fenced.add(name);
       }
