@@ -208,7 +208,7 @@ public final class ServerCommand implements Callable<Integer> {
       var servers = StoreServers.of(started.join().member().members());
       startInside(identity, server, new ServerPeers(server, started.join().member().members(), servers), closing,
           lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
-      started.join().member().reports().extend(report -> report.put(FailoverFindings.FIELD, failover.mode));
+      started.join().member().reports().extend(report -> FailoverFindings.addMode(report, failover.mode));
       closing.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK)));
       StorePages.addTo(server.routes(), started.join().member());

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import java.time.Instant;
@@ -13,12 +14,16 @@ import java.util.stream.Collectors;
 /** The servers' {@code --failover}, and what has recently happened to machines. Neither changes the health. */
 public final class FailoverFindings implements Topic {
   /** In the report of a server, and in the document. */
-  public static final String FIELD = "failover";
+  static final String FIELD = "failover";
   private static final String MIXED = "mixed";
   private static final String EVENTS = "failoverEvents";
   private static final int EVENTS_MAX = 4;
   private static final Set<String> REASONS = Set.of(Machines.LOST, "FailoverHeldBack", "NodeFenced",
       "FencingLeaseExpired", "FencingGuardFailed", "StartedOffline");
+
+  public static void addMode(ObjectNode serverReport, String mode) {
+    serverReport.put(FIELD, mode);
+  }
 
   /** Adds the latest of the nodes' events that are about failover. */
   public static void addEvents(Report report, List<Event> events) {
