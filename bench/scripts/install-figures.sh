@@ -3,7 +3,7 @@
 # The machines are namespaces that share this machine's processors. Cold is without AOT caches, as right after the
 # installation.
 
-readonly site=dist/target/bench-machines
+site=dist/target/bench-machines # ./dev bench outages sets its own
 
 machines() { acceptance/scripts/machines/namespaces.sh $site "$@"; }
 
@@ -17,6 +17,12 @@ install_template() {
   cp dist/target/packages/keelson_*.deb "$(command -v kubectl)" $site/share
   "${product:?}/bin/keelson" images save nginx:1.27 $site/share/images.tar 2>/dev/null
   on 9 'ln -s /dev/null /etc/systemd/system/keelson-aot.service; KEELSON_AOT=off dpkg -i /mnt/*.deb' >/dev/null
+  machines cut 9
+}
+
+train_template() {
+  machines up 9
+  on 9 /usr/lib/keelson/lib/train.sh >/dev/null 2>&1
   machines cut 9
 }
 
@@ -56,9 +62,7 @@ installation() {
   install_template
   figure "size of the .deb" "$(stat -c %s $site/share/*.deb | awk '{ printf "%.0f MB", $1 / 1e6 }')"
   time_installation cold
-  machines up 9
-  on 9 /usr/lib/keelson/lib/train.sh >/dev/null 2>&1
-  machines cut 9
+  train_template
   time_installation warm
   machines down
 }
