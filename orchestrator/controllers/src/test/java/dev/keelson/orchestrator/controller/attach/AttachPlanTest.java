@@ -68,7 +68,8 @@ final class AttachPlanTest {
 
   private static List<Attachment> attachments(String state) {
     return state.equals("none") ? List.of() : List.of(new Attachment(VolumeAttachment.of(Yaml.object(
-        "{metadata: {name: %s, deletionTimestamp: %s}, spec: {source: {persistentVolumeName: v}}, status: {attached: %s}}"
+        ("{metadata: {name: %s, deletionTimestamp: %s}, spec: {source: {persistentVolumeName: v}},"
+            + " status: {attached: %s}}")
             .formatted(NAME, state.equals("detaching") ? NOW : "null", !state.equals("attaching"))))));
   }
 
