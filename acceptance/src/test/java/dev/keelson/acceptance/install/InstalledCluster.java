@@ -51,7 +51,7 @@ final class InstalledCluster {
 
   /** The launchers ignore them as long as an earlier version is installed. */
   private static void useCaches(Shell machine) {
-    machine.succeeds("ln -s /mnt/caches/* /usr/lib/keelson/lib");
+    machine.succeeds("[ ! -d /mnt/caches ] || ln -s /mnt/caches/* /usr/lib/keelson/lib");
   }
 
   /** Boots a machine that has the package and the images, and nothing else. */

@@ -21,7 +21,7 @@ final class WitnessIT {
     try (var site = Site.inNamespaces("witness")) {
       var manual = Manual.install();
       var cluster = new InstalledCluster(site, manual);
-      site.shareCaches();
+      // Without AOT caches: their training would take longer than this test.
       cluster.prepareDisk(manual.commands("Install the package"));
       create(site, manual);
       cluster.awaitHealthy(WITNESS);
