@@ -4,7 +4,7 @@ package dev.keelson.raft;
 public enum Participation {
   /** It has room, or does not know yet whether it is needed. */
   NORMAL,
-  /** It is short of space and the others can do without it, but it still leads or has an alarm to disarm. */
+  /** It is short of space and the others can do without it, but it still leads or has something to write. */
   LEAVING,
   /** It takes no entries, does not vote and serves nothing, as if it were cut off. */
   ASIDE,

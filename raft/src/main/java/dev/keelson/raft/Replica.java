@@ -113,9 +113,9 @@ public interface Replica extends AutoCloseable {
   /**
    * While its disk is short of space, this member steps aside if the others are a majority with room.
    *
-   * @param hasAlarm keeps it from stepping aside, after which it could not disarm the alarm
+   * @param stays keeps it from stepping aside while it still has to write, for example to disarm its alarm
    */
-  void reportDisk(boolean isShort, boolean hasAlarm);
+  void reportDisk(boolean isShort, boolean stays);
 
   /** Cheap. */
   Participation participation();

@@ -28,7 +28,7 @@ public final class StepAside {
   private volatile Participation participation = Participation.NORMAL;
   private boolean isWitness;
   private boolean isDiskShort;
-  private boolean hasAlarm;
+  private boolean stays;
   private long turnsWithoutMajority;
   private long turnsUntilHandOver;
 
@@ -56,9 +56,9 @@ public final class StepAside {
     isWitness = true;
   }
 
-  public void reportDisk(boolean isShort, boolean alarm) {
+  public void reportDisk(boolean isShort, boolean stays) {
     isDiskShort = isShort;
-    hasAlarm = alarm;
+    this.stays = stays;
   }
 
   /** Any thread. */
@@ -105,7 +105,7 @@ public final class StepAside {
       return Participation.NORMAL;
     }
     if (isSpare || participation == Participation.ASIDE) {
-      return leads || hasAlarm ? Participation.LEAVING : Participation.ASIDE;
+      return leads || stays ? Participation.LEAVING : Participation.ASIDE;
     }
     return participation;
   }

@@ -280,8 +280,8 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public void reportDisk(boolean isShort, boolean hasAlarm) {
-    transport.loop.post(() -> ticker.stepAside.reportDisk(isShort, hasAlarm));
+  public void reportDisk(boolean isShort, boolean stays) {
+    transport.loop.post(() -> ticker.stepAside.reportDisk(isShort, stays));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.keelson.api.etcd.cluster.MemberChanges;
 import dev.keelson.api.etcd.cluster.Outcome;
 import dev.keelson.api.etcd.quota.DiskWatch;
 import dev.keelson.raft.MemberLoss;
+import dev.keelson.raft.Participation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,6 +78,11 @@ public final class LocalMembers {
   /** Whether this member has stepped aside, because it is short of disk space. */
   public boolean isAside() {
     return backend.replica().isAside();
+  }
+
+  /** Whether this member has stepped aside, or is about to. */
+  public boolean isLeaving() {
+    return backend.replica().participation() == Participation.LEAVING || isAside();
   }
 
   public boolean leads() {

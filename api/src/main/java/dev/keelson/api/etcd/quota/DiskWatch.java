@@ -32,6 +32,9 @@ public final class DiskWatch {
   /** A shortage ends here: catching up takes space, and must not begin the next one. */
   private static final long RESUME_BYTES = 2 * Quota.DISK_FREE_BYTES_MIN;
 
+  /** Four seconds of measurements, in which a server hands on its Leases and the API's virtual address. */
+  static final int HAND_OVER_TURNS = 20;
+
   private final Loop loop;
   private final Replica replica;
   private final Alarm alarm;
@@ -42,6 +45,7 @@ public final class DiskWatch {
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(true);
   private Space space = new Space(0, Long.MAX_VALUE);
   private boolean isShort;
+  private int handOverTurns;
   private boolean isMarked;
   private boolean wasRaised;
   private boolean wasAside;
@@ -88,7 +92,11 @@ public final class DiskWatch {
     boolean nowShort = (isShort || isMarked) ? measured.diskFreeBytes() < RESUME_BYTES : Quota.isDiskShort(measured);
     if (nowShort != isShort) {
       isShort = nowShort;
-      replica.reportDisk(isShort, isMarked);
+      handOverTurns = isShort ? HAND_OVER_TURNS : 0;
+      report();
+    } else if (handOverTurns > 0) {
+      handOverTurns = Quota.hasReserve(measured) ? handOverTurns - 1 : 0;
+      report();
     }
     boolean isAside = replica.isAside();
     if (isAside && !wasAside) {
@@ -101,6 +109,10 @@ public final class DiskWatch {
     if (!isAside && pending.isDone()) {
       step();
     }
+  }
+
+  private void report() {
+    replica.reportDisk(isShort, isMarked || handOverTurns > 0);
   }
 
   /** A step that fails is repeated. */
@@ -156,7 +168,7 @@ public final class DiskWatch {
       return;
     }
     isMarked = wanted;
-    replica.reportDisk(isShort, isMarked);
+    report();
     try {
       if (wanted) {
         AtomicFile.at(mark).write("");

@@ -29,6 +29,11 @@ public record Quota(long bytesMax) {
     return withinQuota && !isDiskShort(space);
   }
 
+  /** Whether a member that is about to step aside can still serve while its clients move to others. */
+  static boolean hasReserve(Space space) {
+    return space.diskFreeBytes() > DISK_FREE_BYTES_MIN / 2;
+  }
+
   /** Whether nothing may be written whatever the quota says. */
   static boolean isDiskShort(Space space) {
     return space.diskFreeBytes() <= DISK_FREE_BYTES_MIN;

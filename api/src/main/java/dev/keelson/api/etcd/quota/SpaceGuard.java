@@ -68,12 +68,19 @@ public final class SpaceGuard {
   }
 
   public boolean allows(long cost) {
-    Space now = space.get();
+    Space now = spaceForWrites();
     boolean fits = fits(cost, now);
     if (!fits) {
       refusedForDisk = Quota.isDiskShort(now);
     }
     return fits;
+  }
+
+  /** Until it has stepped aside, a member stores the writes of the others, so refusing its own would save nothing. */
+  private Space spaceForWrites() {
+    Space now = space.get();
+    boolean isLeaving = Quota.isDiskShort(now) && Quota.hasReserve(now) && !isNeeded.getAsBoolean();
+    return isLeaving ? new Space(now.storedBytes(), Long.MAX_VALUE) : now;
   }
 
   /** The smaller of two sizes counts: files are compressed, but they also have rows that wait to be dropped. */
@@ -83,7 +90,7 @@ public final class SpaceGuard {
 
   /** Whether a quarter of the quota would still be free after a write of that cost. */
   public boolean hasSpare(long cost) {
-    return fits(cost + quota.effectiveBytes() / 4, space.get());
+    return fits(cost + quota.effectiveBytes() / 4, spaceForWrites());
   }
 
   /** Whether this member's disk is too full for writes, whatever the quota says. */

@@ -55,7 +55,7 @@ public abstract class ReplicaWithoutPeers implements Replica {
   public void avoidLeadership() {}
 
   @Override
-  public void reportDisk(boolean isShort, boolean hasAlarm) {}
+  public void reportDisk(boolean isShort, boolean stays) {}
 
   @Override
   public Participation participation() {

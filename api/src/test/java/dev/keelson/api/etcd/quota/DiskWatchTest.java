@@ -67,7 +67,7 @@ class DiskWatchTest {
   @Test
   void a_member_disarms_its_alarm_before_it_steps_aside() {
     var watch = start();
-    measure(watch, 100);
+    measure(watch, 100, 10);
     assertFalse(mayStepAside);
     participation = Participation.LEAVING;
     measure(watch, 100, 100);
@@ -82,6 +82,22 @@ class DiskWatchTest {
     measure(watch, 300, 300);
     assertEquals(
         List.of(DiskWatch.Change.ALARM_CLEARED, DiskWatch.Change.STEPPED_ASIDE, DiskWatch.Change.CAUGHT_UP), changes);
+  }
+
+  @Test
+  void a_member_stays_for_the_hand_over_unless_its_reserve_is_gone() {
+    participation = Participation.LEAVING;
+    var watch = start();
+    for (int turn = 0; turn < DiskWatch.HAND_OVER_TURNS; turn++) {
+      measure(watch, 100);
+      assertFalse(mayStepAside);
+    }
+    measure(watch, 100);
+    assertTrue(mayStepAside);
+    measure(watch, 300, 100, 65);
+    assertFalse(mayStepAside);
+    measure(watch, 64);
+    assertTrue(mayStepAside);
   }
 
   private DiskWatch start() {
@@ -107,8 +123,8 @@ class DiskWatchTest {
     }
 
     @Override
-    public void reportDisk(boolean isShort, boolean hasAlarm) {
-      mayStepAside = isShort && !hasAlarm;
+    public void reportDisk(boolean isShort, boolean stays) {
+      mayStepAside = isShort && !stays;
     }
 
     @Override

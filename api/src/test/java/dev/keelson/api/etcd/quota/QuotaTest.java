@@ -14,6 +14,7 @@ import dev.keelson.api.proto.etcd.TxnRequest;
 import dev.keelson.store.command.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,17 @@ class QuotaTest {
     free.set(Long.MAX_VALUE);
     var refused = assertThrows(CompletionException.class, () -> guard.refuse().join());
     assertEquals(EtcdError.NO_LEADER.text(), Errors.status(refused).getDescription());
+  }
+
+  @Test
+  void a_member_that_is_about_to_step_aside_takes_writes_within_the_quota() {
+    var isNeeded = new AtomicBoolean();
+    var guard = new SpaceGuard(new Quota(1_000), () -> new Space(0, 100L << 20), () -> 0, () -> false, isNeeded::get,
+        _ -> CompletableFuture.completedFuture(new Reply.Done(1)));
+    assertTrue(guard.allows(1));
+    assertFalse(guard.allows(1_000));
+    isNeeded.set(true);
+    assertFalse(guard.allows(1));
   }
 
   private static PutRequest put(int valueBytes) {

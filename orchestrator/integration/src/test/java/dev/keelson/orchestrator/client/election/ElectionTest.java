@@ -223,6 +223,21 @@ class ElectionTest {
     }
   }
 
+  @Test
+  void a_server_that_is_about_to_step_aside_gives_its_lease_back() throws Exception {
+    var servers = new FakeServers("a");
+    var first = new Candidate(KEY, "a", QUICK, Takeover.whenDown(servers));
+    var second = new Candidate(KEY, "b", QUICK, Takeover.onExpiry());
+    try (var api = LiveApi.start(directory);
+        var _ = Election.start(api.admin(), first, () -> Instant.EPOCH, () -> work("a"))) {
+      assertEquals("a leads", next());
+      try (var _ = Election.start(api.admin(), second, () -> Instant.EPOCH, () -> work("b"))) {
+        servers.report("a", Servers.State.DOWN);
+        assertEquals(List.of("a rests", "b leads"), List.of(next(), next()));
+      }
+    }
+  }
+
   private static ObjectNode lease(String annotation, String holder) {
     return Yaml.object("""
         metadata: {name: work, annotations: {keelson.dev/holder-server: %s}}
@@ -254,6 +269,11 @@ class ElectionTest {
     @Override
     public boolean leadsStore() {
       return !states.isEmpty();
+    }
+
+    @Override
+    public boolean isLeaving() {
+      return stateOf(self) == State.DOWN;
     }
 
     @Override

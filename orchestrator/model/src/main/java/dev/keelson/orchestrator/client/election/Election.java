@@ -114,11 +114,7 @@ public final class Election implements AutoCloseable {
         var _ = news.tryAcquire(attempt().toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException ending) {
-      var held = leading.isPresent();
-      stepBack("shutting down");
-      if (held) {
-        giveBack();
-      }
+      resign("shutting down");
     } finally {
       stopListening.run();
     }
@@ -138,6 +134,10 @@ public final class Election implements AutoCloseable {
     if (takeover.isFencedOut()) {
       stepBack("the store rejects its writes");
     }
+    if (takeover.isLeaving()) {
+      resign("its server is short of disk space");
+      return terms.retry();
+    }
     standbyPause = terms.retry();
     var began = clock.instant();
     isStoreFull = false;
@@ -154,8 +154,7 @@ public final class Election implements AutoCloseable {
         leading = Optional.of(work.get());
       }
       if (!afterRenewal.getAsBoolean()) {
-        stepBack("it cannot do the leader's work");
-        giveBack();
+        resign("it cannot do the leader's work");
         Thread.sleep(terms.renewDeadline());
         return Duration.ZERO;
       }
@@ -307,6 +306,13 @@ public final class Election implements AutoCloseable {
       isStoreFull = lost.isStoreFull();
       LOG.debug("{}: {}", key, lost.text());
       return false;
+    }
+  }
+
+  private void resign(String why) {
+    if (leading.isPresent()) {
+      stepBack(why);
+      giveBack();
     }
   }
 

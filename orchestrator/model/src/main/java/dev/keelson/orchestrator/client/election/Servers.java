@@ -21,6 +21,9 @@ public interface Servers {
   /** Whether this server's member leads the store. */
   boolean leadsStore();
 
+  /** Whether this server is leaving its work to the others, because it is short of disk space. */
+  boolean isLeaving();
+
   State stateOf(String server);
 
   /** Runs {@code changed}, which must not block, whenever a state has changed, until the returned task is run. */

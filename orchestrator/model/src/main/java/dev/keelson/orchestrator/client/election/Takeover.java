@@ -110,6 +110,10 @@ public final class Takeover {
     return acquired;
   }
 
+  boolean isLeaving() {
+    return servers.filter(Servers::isLeaving).isPresent();
+  }
+
   boolean isFencedOut() {
     return fence.filter(Fence::isLost).isPresent();
   }

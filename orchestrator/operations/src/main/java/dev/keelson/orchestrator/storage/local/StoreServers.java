@@ -48,6 +48,11 @@ public final class StoreServers implements Servers {
   }
 
   @Override
+  public boolean isLeaving() {
+    return members.isLeaving();
+  }
+
+  @Override
   public State stateOf(String server) {
     return lost.getOrDefault(server, State.NOT_LOST);
   }
