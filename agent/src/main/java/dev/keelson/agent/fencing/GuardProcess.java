@@ -3,6 +3,7 @@ package dev.keelson.agent.fencing;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.systemd.Scopes;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.base.file.SearchPath;
 import dev.keelson.orchestrator.fencing.Fencing;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class GuardProcess implements Guard {
   /** The directory is for the socket. */
   public GuardProcess(Path program, Path directory, Optional<WatchdogDevice> watchdog) {
     this.program = program;
-    this.installed = Files.isExecutable(program);
+    this.installed = SearchPath.find(program.toAbsolutePath().toString(), "").isPresent();
     this.socket = directory.resolve(SOCKET);
     this.watchdog = watchdog;
   }
