@@ -21,6 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +35,8 @@ public final class Reports implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
   /** Short, so that the status of pods is current within seconds after an outage. */
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
-  private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(50);
-  private static final int CATCH_UP_LOOKS = 600;
-  private static final int FLUSH_LOOKS = 100;
+  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(30);
+  private static final Duration FLUSH_MAX = Duration.ofSeconds(5);
 
   /** What API servers say of a write that others were quicker than, several times in a row. */
   private static final String MODIFIED = "the object has been modified";
@@ -45,6 +47,8 @@ public final class Reports implements AutoCloseable {
   private final AtomicInteger writing = new AtomicInteger();
   private final WorkQueue<ObjectKey> keys;
   private final List<Thread> workers = new ArrayList<>();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition writeEnded = lock.newCondition();
 
   private Reports(ApiClient client, InstantSource clock, Optional<UnsentReports> unsent) {
     this.client = client;
@@ -96,9 +100,7 @@ public final class Reports implements AutoCloseable {
     if (unsent.isPresent()) {
       var found = unsent.get().found();
       found.forEach(this::offer);
-      for (int i = 0; i < CATCH_UP_LOOKS && found.values().stream().anyMatch(unsent.get()::isKept); i++) {
-        Thread.sleep(CATCH_UP_PAUSE);
-      }
+      await(() -> found.values().stream().noneMatch(unsent.get()::isKept), CATCH_UP_MAX);
     }
   }
 
@@ -110,8 +112,27 @@ public final class Reports implements AutoCloseable {
   /** Retries all failed reports at once, and waits a few seconds at most until they are written. */
   public void flush() throws InterruptedException {
     newest.keySet().forEach(keys::add);
-    for (int i = 0; i < FLUSH_LOOKS && !areWritten(); i++) {
-      Thread.sleep(CATCH_UP_PAUSE);
+    await(this::areWritten, FLUSH_MAX);
+  }
+
+  private void await(BooleanSupplier done, Duration limit) throws InterruptedException {
+    lock.lock();
+    try {
+      long nanos = limit.toNanos();
+      while (nanos > 0 && !done.getAsBoolean()) {
+        nanos = writeEnded.awaitNanos(nanos);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void signalWriteEnded() {
+    lock.lock();
+    try {
+      writeEnded.signalAll();
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -140,6 +161,7 @@ public final class Reports implements AutoCloseable {
     } finally {
       writing.decrementAndGet();
       keys.done(key);
+      signalWriteEnded();
     }
   }
 
