@@ -22,11 +22,11 @@ public record Quota(long bytesMax) {
 
   /** Whether a request of that cost fits. What costs nothing always does. */
   public boolean allows(long cost, Space space) {
-    if (cost == 0) {
-      return true;
-    }
-    boolean withinQuota = bytesMax < 0 || space.storedBytes() + cost < effectiveBytes();
-    return withinQuota && !isDiskShort(space);
+    return cost == 0 || (isWithin(space.storedBytes() + cost) && !isDiskShort(space));
+  }
+
+  boolean isWithin(long bytes) {
+    return bytesMax < 0 || bytes < effectiveBytes();
   }
 
   /** Whether a member that is about to step aside can still serve while its clients move to others. */

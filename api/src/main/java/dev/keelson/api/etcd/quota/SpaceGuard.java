@@ -68,29 +68,32 @@ public final class SpaceGuard {
   }
 
   public boolean allows(long cost) {
-    Space now = spaceForWrites();
-    boolean fits = fits(cost, now);
-    if (!fits) {
-      refusedForDisk = Quota.isDiskShort(now);
+    Space now = space.get();
+    if (quota.allows(cost, now)) {
+      return true;
     }
-    return fits;
+    boolean forDisk = refusesForDisk(now);
+    if (!forDisk && fitsQuota(cost, now)) {
+      return true;
+    }
+    refusedForDisk = forDisk;
+    return false;
   }
 
   /** Until it has stepped aside, a member stores the writes of the others, so refusing its own would save nothing. */
-  private Space spaceForWrites() {
-    Space now = space.get();
-    boolean isLeaving = Quota.isDiskShort(now) && Quota.hasReserve(now) && !isNeeded.getAsBoolean();
-    return isLeaving ? new Space(now.storedBytes(), Long.MAX_VALUE) : now;
+  private boolean refusesForDisk(Space now) {
+    return Quota.isDiskShort(now) && (!Quota.hasReserve(now) || isNeeded.getAsBoolean());
   }
 
   /** The smaller of two sizes counts: files are compressed, but they also have rows that wait to be dropped. */
-  private boolean fits(long cost, Space now) {
-    return quota.allows(cost, now) || quota.allows(cost, new Space(dataBytes.getAsLong(), now.diskFreeBytes()));
+  private boolean fitsQuota(long cost, Space now) {
+    return quota.isWithin(now.storedBytes() + cost) || quota.isWithin(dataBytes.getAsLong() + cost);
   }
 
   /** Whether a quarter of the quota would still be free after a write of that cost. */
   public boolean hasSpare(long cost) {
-    return fits(cost + quota.effectiveBytes() / 4, spaceForWrites());
+    Space now = space.get();
+    return !refusesForDisk(now) && fitsQuota(cost + quota.effectiveBytes() / 4, now);
   }
 
   /** Whether this member's disk is too full for writes, whatever the quota says. */
