@@ -5,27 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Keeps an incoming checkpoint from filling the disk, because the log and other files need space too. */
-@FunctionalInterface
-interface FreeSpace {
+record FreeSpace(Disk disk, long reserveBytes) {
   /** With less, a member takes no writes from clients either. */
-  long FREE_BYTES_MIN = 128L << 20;
+  static final long FREE_BYTES_MIN = 128L << 20;
 
-  long freeBytes() throws IOException;
-
-  static FreeSpace of(Path directory) {
-    return () -> Files.getFileStore(directory).getUsableSpace();
+  @FunctionalInterface
+  interface Disk {
+    long freeBytes() throws IOException;
   }
 
-  default FreeSpace withHalfReserve() {
-    return () -> {
-      long free = freeBytes();
-      return free < FREE_BYTES_MIN / 2 ? free : Math.max(free, FREE_BYTES_MIN);
-    };
+  static FreeSpace of(Path directory, long reserveBytes) {
+    return new FreeSpace(() -> Files.getFileStore(directory).getUsableSpace(), reserveBytes);
   }
 
-  default void require() throws IOException {
-    long free = freeBytes();
-    if (free < FREE_BYTES_MIN) {
+  void require() throws IOException {
+    long free = disk.freeBytes();
+    if (free < reserveBytes) {
       throw new IOException("not enough disk space to receive the cluster's data: %d MiB left; free some space"
           .formatted(free >> 20));
     }

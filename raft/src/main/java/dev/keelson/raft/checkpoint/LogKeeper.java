@@ -217,8 +217,7 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   private FreeSpace freeSpace() {
-    FreeSpace disk = FreeSpace.of(staging.incoming());
-    return usesReserve ? disk.withHalfReserve() : disk;
+    return FreeSpace.of(staging.incoming(), usesReserve ? FreeSpace.FREE_BYTES_MIN / 2 : FreeSpace.FREE_BYTES_MIN);
   }
 
   /** A partly replaced state is a fault; one that could not be fetched is a temporary failure. */

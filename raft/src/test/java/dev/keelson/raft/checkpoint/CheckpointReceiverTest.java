@@ -91,7 +91,8 @@ final class CheckpointReceiverTest {
 
   private LogPosition receive(Frame... frames) throws IOException {
     return CheckpointReceiver.receive(
-        Arrays.stream(frames).map(Frame::toBytes).iterator(), directory.resolve("in"), () -> freeBytes);
+        Arrays.stream(frames).map(Frame::toBytes).iterator(), directory.resolve("in"),
+        new FreeSpace(() -> freeBytes, FreeSpace.FREE_BYTES_MIN));
   }
 
   private static Frame end(Bytes... contents) {
