@@ -32,8 +32,8 @@ public final class DiskWatch {
   /** A shortage ends here: catching up takes space, and must not begin the next one. */
   private static final long RESUME_BYTES = 2 * Quota.DISK_FREE_BYTES_MIN;
 
-  /** Four seconds of measurements, in which a server hands on its Leases and the API's virtual address. */
-  static final int HAND_OVER_TURNS = 20;
+  /** The measurements during which a server hands on its Leases and the API's virtual address. */
+  static final int HAND_OVER_TURNS = (int) Duration.ofSeconds(4).dividedBy(SpaceMeter.PERIOD);
 
   private final Loop loop;
   private final Replica replica;

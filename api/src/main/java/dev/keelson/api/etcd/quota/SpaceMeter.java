@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Measures the space a few times per second, so that checking it costs writes nothing. */
 public final class SpaceMeter implements Supplier<Space> {
   /** At 15 MB/s of writes, 3 MB pass between two looks: little against any quota and the disk's reserve. */
-  private static final Duration PERIOD = Duration.ofMillis(200);
+  static final Duration PERIOD = Duration.ofMillis(200);
 
   private final LongSupplier storedBytes;
   private final List<FileStore> disks;
