@@ -79,7 +79,7 @@ final class RepairAdmission {
     try {
       var known = history.read();
       if (reports.hasAlarm()) { // the repair could not be recorded, so the server would restart for nothing
-        return RepairAnswer.later("the cluster has an alarm; free space, and run \"keelson-etcdctl alarm disarm\"");
+        return RepairAnswer.later("the cluster has an alarm; \"keelson status\" says how to clear it");
       }
       var plan = plan(known);
       var answer = plan.decide(id);
