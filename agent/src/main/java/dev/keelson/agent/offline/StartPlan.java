@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.VolumeSources;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +77,7 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
   }
 
   private static boolean isLocal(Volume volume) {
-    return volume.hasEmptyDir() || volume.hasConfigMap() || volume.hasSecret() || volume.hasDownwardAPI()
-        || volume.hasProjected() || volume.hasHostPath() || volume.hasImage();
+    return VolumeSources.isPrivate(volume) || volume.hasHostPath();
   }
 
   /** A path that is not tied to a node may be the mount of a shared file system. */

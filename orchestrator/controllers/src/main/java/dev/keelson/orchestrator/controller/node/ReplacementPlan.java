@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import dev.keelson.orchestrator.types.core.v1.Taint;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import dev.keelson.orchestrator.types.core.v1.Volume;
+import dev.keelson.orchestrator.volume.VolumeSources;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -40,8 +41,7 @@ final class ReplacementPlan {
   }
 
   private static boolean endsWithPod(Volume volume) {
-    return volume.hasEmptyDir() || volume.hasConfigMap() || volume.hasSecret() || volume.hasProjected()
-        || volume.hasDownwardAPI() || volume.hasImage() || volume.hasEphemeral();
+    return VolumeSources.isPrivate(volume) || volume.hasEphemeral();
   }
 
   private static boolean accepts(Node node, PodSpec spec) {
