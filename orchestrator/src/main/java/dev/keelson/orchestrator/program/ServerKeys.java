@@ -11,10 +11,10 @@ import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.operations.certs.ExpiryWarnings;
 import dev.keelson.orchestrator.operations.certs.RotationRoutes;
 import dev.keelson.orchestrator.operations.certs.ServerCertificates;
-import dev.keelson.orchestrator.operations.join.JoinRoutes;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.local.StoreMembers;
+import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
   void addTo(ApiServer server, String url, ServerStart.Started started, Closer closing) {
-    var client = server.client(JoinRoutes.SELF);
+    var client = server.client(User.SERVER);
     var certificates = new ServerCertificates(certDir, this::file);
     new RotationRoutes(certificates, started.handover(), () -> olderMember(started), () -> reports(started.member()))
         .addTo(server, started.member().reports(), client, url, SystemTime.CLOCK);

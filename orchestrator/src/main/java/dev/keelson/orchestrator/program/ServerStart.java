@@ -30,6 +30,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.local.LocalStore;
 import dev.keelson.orchestrator.storage.local.StoreMembers;
+import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -247,7 +248,7 @@ final class ServerStart {
         settings.member().peerPlaces().stream().map(place -> place.address().getHostString())).toList();
     Stream.of(settings.member().name(), HostName.read().toLowerCase(Locale.ROOT)).distinct()
         .filter(name -> name.matches("[a-z0-9.-]+"))
-        .forEach(name -> closing.add(new ControlPlaneLabel(server.client(JoinRoutes.SELF), name, addresses).start()));
+        .forEach(name -> closing.add(new ControlPlaneLabel(server.client(User.SERVER), name, addresses).start()));
   }
 
   /** Like the wait for a quorum, this has no limit: the store may be electing a leader. */

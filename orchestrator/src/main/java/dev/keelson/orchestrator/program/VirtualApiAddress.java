@@ -10,15 +10,10 @@ import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
 import java.util.ServiceLoader;
 
 /** A server's part in {@code --api-virtual-address}. */
 final class VirtualApiAddress {
-  private static final User SERVER =
-      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
-
   private final String address;
   private final String own;
   private final VirtualAddresses addresses = ServiceLoader.load(VirtualAddresses.class).findFirst().orElseThrow();
@@ -45,6 +40,6 @@ final class VirtualApiAddress {
 
   /** Takes part in the election of its holder until the result is closed. */
   AutoCloseable share(ApiServer server, Servers servers) throws InterruptedException {
-    return addresses.share(address, own, server.client(SERVER), servers, SystemTime.CLOCK);
+    return addresses.share(address, own, server.client(User.SERVER), servers, SystemTime.CLOCK);
   }
 }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  */
 public record User(String name, String uid, List<String> groups, Map<String, List<String>> extra) {
   public static final User ANONYMOUS = new User(Names.ANONYMOUS, "", List.of(Names.UNAUTHENTICATED), Map.of());
+  /** A server as a client of its own API. */
+  public static final User SERVER =
+      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
 
   public User {
     groups = List.copyOf(groups);

@@ -13,8 +13,6 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +24,11 @@ import org.slf4j.LoggerFactory;
 public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String name, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
 
-  private static final User SELF =
-      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
   /** Also the time from the start to the first backup, which would otherwise slow the start down. */
   private static final Duration TICK = Duration.ofMinutes(1);
 
   public void start(RunningMember member, ApiServer server, Closer closing) {
-    var client = (RestClient) server.client(SELF);
+    var client = (RestClient) server.client(User.SERVER);
     var events = closing.add(EventWriter.start(client, clock)).recorder(new EventSource("keelson-backup", name));
     var node = Node.TYPE.create();
     node.editMetadata().setName(name).setUid(name); // as in the events of a kubelet

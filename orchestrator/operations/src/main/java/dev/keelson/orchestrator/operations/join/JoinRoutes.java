@@ -34,10 +34,6 @@ import java.util.function.UnaryOperator;
 
 /** The routes by which servers join and administrators obtain the server token. Any thread. */
 public final class JoinRoutes {
-  /** The server itself, as a client of its API. */
-  public static final User SELF =
-      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
-
   private final Host host;
   private final ObjectStore store;
   private final StoreMembers members;
@@ -82,7 +78,7 @@ public final class JoinRoutes {
   public AutoCloseable addTo(ApiServer server, KeyHandover handover) {
     serverTokens.ifPresent(tokens -> handover.onChange(() -> tokens.reseal(seal(host))));
     var registration = new TokenRegistration(host.certDir(), serverTokens,
-        () -> new JoinTokens(server.client(SELF), host.url(), server.keys().get().rootAuthorities(), clock),
+        () -> new JoinTokens(server.client(User.SERVER), host.url(), server.keys().get().rootAuthorities(), clock),
         host.keyCheck().replaces());
     server.routes()
         .add("GET", DiscoveredCluster.SETTINGS_PATH, call -> reply(call, host.settings().current(store)))

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public record RestoredCluster(Path dataDirectory) {
   private static final Logger LOG = LoggerFactory.getLogger(RestoredCluster.class);
-
-  private static final User SELF =
-      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
 
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
@@ -69,7 +65,7 @@ public record RestoredCluster(Path dataDirectory) {
   public AutoCloseable announce(ApiServer server) throws IOException {
     var due = Records.read(file(), Unannounced.class);
     return due.isEmpty() ? () -> { } : Thread.ofVirtual().name("restore-notice")
-        .start(() -> publish(new RestoreNotice(server.client(SELF)), due.get().revision()))::interrupt;
+        .start(() -> publish(new RestoreNotice(server.client(User.SERVER)), due.get().revision()))::interrupt;
   }
 
   private void publish(RestoreNotice notice, long revision) {

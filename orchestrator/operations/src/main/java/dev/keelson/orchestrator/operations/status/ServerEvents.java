@@ -9,14 +9,9 @@ import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.user.User;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
 
 /** Records events about servers in kube-system. Their kind is not a resource of the API. Any thread; never blocks. */
 public final class ServerEvents implements AutoCloseable {
-  private static final User SERVER =
-      new User("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
-
   private final EventWriter writer;
   private final EventRecorder recorder;
 
@@ -26,7 +21,7 @@ public final class ServerEvents implements AutoCloseable {
   }
 
   public static ServerEvents start(ApiServer server, String ownName, InstantSource clock) {
-    return new ServerEvents(EventWriter.start(server.client(SERVER), clock), ownName);
+    return new ServerEvents(EventWriter.start(server.client(User.SERVER), clock), ownName);
   }
 
   /** The event is dropped if the store refuses it. */
