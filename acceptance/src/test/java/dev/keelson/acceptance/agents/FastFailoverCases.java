@@ -61,12 +61,21 @@ abstract class FastFailoverCases {
   }
 
   @Test
+  void nothing_moves_while_all_cores_are_saturated() {
+    saturate(20);
+  }
+
+  @Test
   @Tag("soak")
   @Timeout(1_200)
   void nothing_moves_while_all_cores_are_saturated_for_ten_minutes() {
+    saturate(600);
+  }
+
+  private void saturate(int seconds) {
     List.of("node1", "node2", "node3").forEach(node -> deploy("on-" + node, node, ""));
     var before = nodes.succeeds(PODS + " && " + LOSSES);
-    nodes.succeeds("for _ in $(seq $((4 * $(nproc)))); do timeout 600 sha256sum /dev/zero & done; wait");
+    nodes.succeeds("for _ in $(seq $((4 * $(nproc)))); do timeout " + seconds + " sha256sum /dev/zero & done; wait");
     assertEquals(before, nodes.succeeds(PODS + " && " + LOSSES));
   }
 
