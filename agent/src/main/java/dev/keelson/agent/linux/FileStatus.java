@@ -3,6 +3,7 @@ package dev.keelson.agent.linux;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What statx(2) reports about a file. Of a symbolic link it describes the link.
@@ -10,9 +11,10 @@ import java.util.Optional;
  * @param mode type and permissions
  * @param bytes allocated on disk; holes do not count
  * @param mount identifies the mount that the file is in; before Linux 5.8, only its file system
+ * @param changedNanos the ctime, since the epoch
  */
-public record FileStatus(int mode, int group, int links, long inode, long bytes, long mount) {
-  private static final int AT_SYMLINK_NOFOLLOW = 0x100;
+public record FileStatus(int mode, int group, int links, long inode, long bytes, long mount, long changedNanos) {
+  static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int AT_NO_AUTOMOUNT = 0x800;
   static final int AT_EMPTY_PATH = 0x1000;
   /** Otherwise the status of a mount point of NFS or FUSE comes from its server, which may not respond. */
@@ -26,6 +28,7 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
   private static final int MODE = 28;
   private static final int INODE = 32;
   private static final int BLOCKS = 48;
+  private static final int CHANGED = 96;
   private static final int DEVICE = 136;
   private static final int MOUNT = 144;
   private static final int STRUCT_BYTES = 256;
@@ -36,6 +39,7 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
   private static final int PERMISSIONS = 07777;
   private static final int TYPE = 0170000;
   private static final int DIRECTORY = 0040000;
+  private static final int REGULAR = 0100000;
   private static final int LINK = 0120000;
 
   /** Of a name in an open directory, or of the open file itself if the name is empty. Empty if there is none. */
@@ -53,11 +57,16 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
     boolean hasMount = (fields.getInt(0) & STATX_MNT_ID) != 0;
     return Optional.of(new FileStatus(Short.toUnsignedInt(fields.getShort(MODE)), fields.getInt(GROUP),
         fields.getInt(LINKS), fields.getLong(INODE), fields.getLong(BLOCKS) * BLOCK_BYTES,
-        fields.getLong(hasMount ? MOUNT : DEVICE)));
+        fields.getLong(hasMount ? MOUNT : DEVICE),
+        TimeUnit.SECONDS.toNanos(fields.getLong(CHANGED)) + fields.getInt(CHANGED + Long.BYTES)));
   }
 
   public boolean isDirectory() {
     return (mode & TYPE) == DIRECTORY;
+  }
+
+  public boolean isRegular() {
+    return (mode & TYPE) == REGULAR;
   }
 
   public boolean isLink() {

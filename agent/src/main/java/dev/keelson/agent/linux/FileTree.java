@@ -32,6 +32,12 @@ public final class FileTree {
     void visit(OpenDirectory directory, RawPath name, FileStatus status) throws IOException;
   }
 
+  /** A visitor that also gets the number of directories between the top and the file. */
+  @FunctionalInterface
+  public interface DepthVisitor {
+    void visit(OpenDirectory directory, RawPath name, FileStatus status, int depth) throws IOException;
+  }
+
   private FileTree() {}
 
   /** The disk usage of a directory with its content; nothing if it does not exist. Hard links share their file. */
@@ -53,6 +59,10 @@ public final class FileTree {
 
   /** Visits everything below a newly opened directory, which stays open. */
   public static void walk(OpenDirectory top, Visitor visitor) throws IOException {
+    walkWithDepth(top, (directory, name, status, _) -> visitor.visit(directory, name, status));
+  }
+
+  public static void walkWithDepth(OpenDirectory top, DepthVisitor visitor) throws IOException {
     var tree = new FileTree();
     tree.open.add(top);
     try {
@@ -62,7 +72,7 @@ public final class FileTree {
     }
   }
 
-  private void visitAll(Visitor visitor) throws IOException {
+  private void visitAll(DepthVisitor visitor) throws IOException {
     while (true) {
       var directory = open.getLast();
       var name = directory.entries().next();
@@ -76,10 +86,10 @@ public final class FileTree {
     }
   }
 
-  private void visit(OpenDirectory directory, RawPath name, Visitor visitor) throws IOException {
+  private void visit(OpenDirectory directory, RawPath name, DepthVisitor visitor) throws IOException {
     var status = directory.status(name);
     if (status.isPresent()) {
-      visitor.visit(directory, name, status.get());
+      visitor.visit(directory, name, status.get(), open.size() - 1 + closedLength / 2);
       if (status.get().isDirectory()) {
         directory.enter(name).ifPresent(this::descend);
       }

@@ -33,6 +33,8 @@ public interface LibC {
 
   int fchownat(int directory, @In byte[] path, int user, int group, int flags);
 
+  int utimensat(int directory, @In byte[] path, @In long[] times, int flags);
+
   int fchmod(int file, int mode);
 
   int chmod(@In String path, int mode);

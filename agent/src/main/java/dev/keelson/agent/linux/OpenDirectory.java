@@ -19,6 +19,8 @@ public final class OpenDirectory implements Closeable {
   private static final int O_NOFOLLOW = ARM_FLAGS ? 0100000 : 0400000;
   private static final int AT_REMOVEDIR = 0x200;
   private static final int SAME_USER = -1;
+  private static final long UTIME_NOW = (1 << 30) - 1;
+  private static final long UTIME_OMIT = (1 << 30) - 2;
 
   private final int descriptor;
   private final FileStatus status;
@@ -133,6 +135,22 @@ public final class OpenDirectory implements Closeable {
     } finally {
       Calls.LIBC.close(file);
     }
+  }
+
+  /**
+   * Sets the access time of a file to now, and with it the ctime. Returns the new status; empty if the file is gone,
+   * immutable or append-only.
+   */
+  public Optional<FileStatus> touch(RawPath name) throws IOException {
+    long[] times = {0, UTIME_NOW, 0, UTIME_OMIT};
+    if (Calls.LIBC.utimensat(descriptor, name.terminated(), times, FileStatus.AT_SYMLINK_NOFOLLOW) < 0) {
+      int errno = Calls.errno();
+      if (errno == Calls.ENOENT || errno == Calls.EPERM) {
+        return Optional.empty();
+      }
+      throw Calls.failure(errno, "set the access time of", name);
+    }
+    return status(name);
   }
 
   /** Deletes anything but a directory with entries; returns whether the name is gone. */

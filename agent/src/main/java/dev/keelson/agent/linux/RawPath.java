@@ -53,6 +53,10 @@ public final class RawPath {
     return of(bytes.toByteArray(), 0, bytes.size());
   }
 
+  public byte[] bytes() {
+    return Arrays.copyOf(terminated, terminated.length - 1);
+  }
+
   /** For the C library; must not be changed. */
   byte[] terminated() {
     return terminated;
