@@ -122,6 +122,16 @@ static bool kill_tree(int parent, const char *name, int depth) {
   return empty;
 }
 
+/* With cgroup v1, a killed process cannot exit while a backup has frozen it. The freezer has its own hierarchy. */
+static void thaw(const char *directory) {
+  const char *memory = strstr(directory, "/memory/");
+  if (!memory) return;
+  char path[DIRECTORY_MAX + 32];
+  int length = snprintf(path, sizeof path, "%.*s/freezer/%s/freezer.state", (int) (memory - directory), directory,
+                        memory + strlen("/memory/"));
+  if (length < (int) sizeof path) write_file(AT_FDCWD, path, "THAWED");
+}
+
 /*
  * Returns whether no expired pod had a process, and lowers *wait to the time until the next round. Rounds go on for an
  * empty cgroup, because the container runtime may still be starting a process there.
@@ -132,6 +142,7 @@ static bool enforce(int *wait) {
     long long left = terminating ? 0 : pods[i].deadline - now();
     if (left <= 0) {
       empty &= kill_tree(AT_FDCWD, pods[i].directory, 0);
+      thaw(pods[i].directory);
       left = KILL_MILLIS;
     }
     if (left < *wait) *wait = (int) left;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -274,6 +275,12 @@ public final class PodCgroups {
   public static void kill(Path directory) throws IOException {
     ControlFiles.processes(directory).stream().filter(pid -> pid > 1)
         .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+    Freezer.thaw(directory); // with version 1, a process that a backup has frozen cannot exit
+  }
+
+  /** The ids of the processes in a pod's {@link #directory}. */
+  public static List<Long> processes(Path directory) throws IOException {
+    return ControlFiles.processes(directory);
   }
 
   private String path(Pod pod) {

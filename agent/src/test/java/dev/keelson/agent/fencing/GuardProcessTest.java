@@ -107,6 +107,17 @@ final class GuardProcessTest {
   }
 
   @Test
+  void a_killed_pod_is_thawed_so_that_it_can_exit() throws Exception {
+    var pod = directory.resolve("memory/pod1");
+    var state = Files.createFile(Files.createDirectories(directory.resolve("freezer/pod1")).resolve("freezer.state"));
+    var member = startIn(pod);
+    assertTrue(guard().cover(Map.of(pod, 0L)));
+    member.awaitKilled();
+    startIn(pod).awaitKilled(); // the first round is over
+    assertEquals("THAWED", Files.readString(state));
+  }
+
+  @Test
   void a_new_agent_finds_the_guard_and_shortens_no_deadline() throws Exception {
     guard().cover(Map.of(pod(1), NEVER));
     var kept = startIn(pod(1));
