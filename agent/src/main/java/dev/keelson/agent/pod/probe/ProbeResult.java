@@ -7,6 +7,8 @@ package dev.keelson.agent.pod.probe;
  */
 record ProbeResult(Verdict verdict, String text) {
   static final ProbeResult WELL = new ProbeResult(Verdict.WELL, "");
+  /** Of a pod that is paused; neither counted nor reported. */
+  static final ProbeResult SUSPENDED = new ProbeResult(Verdict.UNKNOWN, "suspended");
 
   static ProbeResult failed(String text) {
     return new ProbeResult(Verdict.ILL, text);

@@ -104,7 +104,9 @@ final class ProbedContainer {
     if (over || !probes.containsKey(asking.probe().kind())) {
       return;
     }
-    report(asking.probe().kind(), answer);
+    if (!answer.equals(ProbeResult.SUSPENDED)) {
+      report(asking.probe().kind(), answer);
+    }
     var counted = answer.verdict() == Verdict.UNKNOWN ? probeCounter
         : probeCounter.count(answer.verdict() != Verdict.ILL, asking.probe());
     if (counted.reported().equals(probeCounter.reported()) || goesOn(asking.probe(), answer, counted.last())) {

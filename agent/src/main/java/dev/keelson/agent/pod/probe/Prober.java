@@ -6,12 +6,16 @@ import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
+import java.io.Closeable;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -25,6 +29,8 @@ public final class Prober implements AutoCloseable {
   private final ProbeLoop probeLoop;
   private final Instant startedAt;
   private final ProbeMetrics metrics;
+  private final Set<String> suspended = ConcurrentHashMap.newKeySet();
+  private final AtomicLong resumptions = new AtomicLong();
 
   /** Owned by the drive's thread. */
   private final Map<String, ProbedContainer> containers = new HashMap<>();
@@ -55,14 +61,32 @@ public final class Prober implements AutoCloseable {
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
     var questions = new ProbeHandlers(commands, clock, container.definition(), containerId, podAddress);
     var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.definition(), questions))
-        .map(each -> new Asking(
-            each.probe(), metrics.measured(pod, container.name(), each.probe().kind(), each.handler())))
+        .map(each -> new Asking(each.probe(),
+            unlessSuspended(pod.uid(), metrics.measured(pod, container.name(), each.probe().kind(), each.handler()))))
         .toList();
     if (!asked.isEmpty()) {
       boolean started = hasStarted(pod, containerId);
       probeLoop.post(() -> begin(containerId,
           new ProbedContainer(probeLoop, container.name(), asked, since, signals, warn), started, since));
     }
+  }
+
+  /** Skips the probes of a pod until the result is closed. Its containers stay as ready as they are. */
+  public Closeable suspend(String podUid) {
+    suspended.add(podUid);
+    return () -> {
+      resumptions.incrementAndGet();
+      suspended.remove(podUid);
+    };
+  }
+
+  /** Also discards the result of a probe that a suspension may have overlapped. */
+  private ProbeHandler unlessSuspended(String podUid, ProbeHandler handler) {
+    return () -> {
+      long before = resumptions.get();
+      var result = suspended.contains(podUid) ? ProbeResult.SUSPENDED : handler.ask();
+      return suspended.contains(podUid) || resumptions.get() != before ? ProbeResult.SUSPENDED : result;
+    };
   }
 
   private static Stream<Asking> asking(ProbeKind kind, Container container, ProbeHandlers questions) {

@@ -90,6 +90,22 @@ final class ProberTest {
   }
 
   @Test
+  void a_suspended_pod_is_not_probed_and_stays_alive() throws IOException {
+    var prober = prober();
+    var pod = pod(probe("liveness", ", 'failureThreshold': 1"));
+    pod.withObject("/metadata").put("uid", "u");
+    begin(prober, pod, drive.now());
+    try (var _ = prober.suspend("another")) {
+      assertEquals("0 liveness", received(5));
+    }
+    try (var _ = prober.suspend("u")) {
+      exitCodes.put("liveness", 1);
+      assertEquals("", received(60));
+    }
+    assertEquals("70 liveness, Unhealthy: Liveness probe failed: exit 1, failing liveness", received(10));
+  }
+
+  @Test
   void results_are_counted_across_restarts_until_the_pod_is_gone() {
     var prober = prober();
     var pod = pod(probe("readiness", ""));
