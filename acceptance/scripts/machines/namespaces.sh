@@ -34,6 +34,9 @@ make_cgroups() {
 remove_cgroups() {
   local cgroup
   for cgroup in $(cgroups "$1"); do
+    if [[ -e $cgroup/freezer.state ]]; then # with v1, a frozen process does not die
+      find "$cgroup" -name freezer.state -exec sh -c 'echo THAWED | tee "$@"' sh {} + &>/dev/null || true
+    fi
     [[ ! -d $cgroup ]] || find "$cgroup" -depth -type d -exec rmdir {} + 2>/dev/null || return 1
   done
 }
