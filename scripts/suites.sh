@@ -2,7 +2,7 @@
 # The suites of acceptance tests, and how one is chosen. Sourced by ./dev and .ci/run, in the root of the checkout.
 # Each class *IT has one JUnit tag: core, machines, or the name of a suite. SuitesTest checks that.
 
-readonly suites=(store api nodes install tutorials console failover)
+readonly suites=(store api nodes install tutorials console failover volumes)
 
 # The suites that cover a file. The first matching line counts.
 suites_covering() {
@@ -10,7 +10,7 @@ suites_covering() {
     acceptance/*IT.java) [[ ! -e $1 ]] || tags_of "$1" ;;
     acceptance/*/tidy/*) ;;
     acceptance/*/agents/*) echo nodes install tutorials console failover ;;
-    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install failover ;;
+    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install failover volumes ;;
     acceptance/*) echo "${suites[*]}" ;;
     */src/test/*) ;;
     docs/start/install.md | docs/operate/cluster.md | docs/operate/upgrades.md) echo install ;;
@@ -22,9 +22,9 @@ suites_covering() {
     store/* | raft/* | api/*) echo store api failover ;;
     etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
     orchestrator/generator/*/tables/*) ;; # its output is committed
-    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover ;;
-    orchestrator/* | agent/*) echo api nodes install tutorials console failover ;;
-    setup/*) echo api install failover ;;
+    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover volumes ;;
+    orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes ;;
+    setup/*) echo api install failover volumes ;;
     localcluster/* | images/*) echo nodes install tutorials failover ;;
     console/*) echo console ;;
     bench/*) echo nodes ;;

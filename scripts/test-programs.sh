@@ -8,7 +8,7 @@ need_programs() {
       need_packages etcd:etcd-server etcdctl:etcd-client curl:curl jq:jq ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
         openssl:openssl busybox:busybox-static zstd:zstd
       need_as_root "${node_packages[@]:?}" crun:crun mkfs.ext4:e2fsprogs faketime:faketime wg:wireguard-tools \
-        wireguard-go:wireguard-go chromium:chromium
+        wireguard-go:wireguard-go chromium:chromium restic:restic rsync:rsync bwrap:bubblewrap
       need_kubectl
       skip_kubectl_dispatcher
       ;;
@@ -24,6 +24,10 @@ need_programs() {
       ((EUID != 0)) || { need_kubernetes && need_containerd_2; }
       ;;
     install | failover) need_as_root /lib/systemd/systemd:systemd ;;
+    volumes)
+      need_as_root /lib/systemd/systemd:systemd /usr/lib/postgresql:postgresql setfattr:attr mkfs.xfs:xfsprogs
+      need_seaweedfs
+      ;;
     tutorials)
       need_as_root "${lab_packages[@]:?}" buildah:buildah
       ((EUID != 0)) || need_prometheus_image || say "the tutorial that enables monitoring will fail"
@@ -49,7 +53,7 @@ skip_kubectl_dispatcher() {
   PATH=$PWD/target/bin:$PATH
 }
 
-# The S3 server for BackupIT. Debian has none, so that test is skipped without micromamba.
+# The S3 server for tests of backups. Debian has none, so they are skipped without micromamba.
 need_seaweedfs() {
   local version=4.18
   local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/seaweedfs-$version

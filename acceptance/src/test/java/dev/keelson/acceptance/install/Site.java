@@ -50,7 +50,12 @@ final class Site implements AutoCloseable {
 
   /** Machines in namespaces, which have this machine's kernel and programs. */
   static Site inNamespaces(String name) {
-    return new Site(name, "namespaces.sh", Map.of(), Duration.ofMinutes(10));
+    return inNamespaces(name, Duration.ofMinutes(10));
+  }
+
+  /** A command may take as long as the patience, and a condition half as long. */
+  static Site inNamespaces(String name, Duration patience) {
+    return new Site(name, "namespaces.sh", Map.of(), patience);
   }
 
   /** Debian 13 guests with what the package depends on and recommends, these packages, and nothing else. */
