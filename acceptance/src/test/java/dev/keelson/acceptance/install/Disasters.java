@@ -28,7 +28,17 @@ final class Disasters {
   void play(SteadyClient client) {
     moveServer();
     loseMajority(client);
+    keepData();
     loseAllServers(client);
+  }
+
+  /** The volume starts on the node, and ends on m1, so that the restore need not wait for another machine. */
+  private void keepData() {
+    cluster.operator().succeeds("mkdir /mnt/volumes; kubectl cordon m1 m2 m3");
+    operations.play("Keep an application's data", cluster.operator());
+    cluster.operator().succeeds("kubectl uncordon m1 m2 m3");
+    operations.play("Keep an application's data 2", site.machine(2));
+    assertEquals("hello\n", site.machine(1).succeeds("cat /var/lib/keelson-agent/volumes/pvc-*/note"));
   }
 
   private void moveServer() {
@@ -73,6 +83,7 @@ final class Disasters {
     joinOthers();
 
     client.assertStored(written);
+    cluster.operator().until("hello", "kubectl exec notes -- cat /data/note");
     assertNotEquals(0, cluster.operator().run("kubectl get configmap after-the-backup").exit());
     assertTrue(Long.parseLong(cluster.operator().succeeds(REVISION).strip()) > revision);
     // Not fewer: nginx has no preStop hook, so it would refuse connections until its endpoint is removed.
