@@ -58,8 +58,8 @@ public record SeaweedFs(ServerProcess process, String endpoint, Path credentials
 
   private boolean put(List<String> prefix, Path home, String path, String content) {
     var words = new ArrayList<>(prefix);
-    words.addAll(List.of("curl", "--silent", "--fail", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user",
-        USER + ":" + SECRET, "--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--header",
+    words.addAll(List.of("curl", "--silent", "--fail", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3",
+        "--user", USER + ":" + SECRET, "--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--header",
         "Content-Type: text/plain", "--request", "PUT", "--data-binary", content, endpoint + "/" + path));
     return Command.run(words, Map.of(), home, "").exit() == 0;
   }
