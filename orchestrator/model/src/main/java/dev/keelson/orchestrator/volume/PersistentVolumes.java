@@ -23,10 +23,15 @@ public final class PersistentVolumes {
 
   /** The node whose agent has provisioned the volume and has to delete it now; empty if there is none. */
   public static Optional<String> nodeToDeleteIt(PersistentVolume volume) {
-    boolean due = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER)
-        && volume.status().phase() == PersistentVolumePhase.RELEASED
+    boolean due = volume.status().phase() == PersistentVolumePhase.RELEASED
         && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE;
-    return !due ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().findFirst()
+    return due ? localNode(volume) : Optional.empty();
+  }
+
+  /** The node that has the data; empty unless an agent provisioned the volume. */
+  public static Optional<String> localNode(PersistentVolume volume) {
+    boolean own = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER);
+    return !own ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().findFirst()
         .flatMap(term -> term.matchExpressions().stream().findFirst())
         .flatMap(expression -> expression.values().stream().findFirst()).filter(node -> !node.isEmpty());
   }

@@ -1,0 +1,59 @@
+package dev.keelson.orchestrator.volume.data;
+
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import java.util.Optional;
+
+/** What classes, volumes and nodes say about the storage that agents provision. */
+public final class LocalStorage {
+  /** The parameter of a StorageClass whose volumes cannot exceed their size. */
+  public static final String ENFORCE_SIZE = "enforceSize";
+
+  /** On the volumes of such a class. */
+  public static final String ENFORCED_SIZE = "keelson.dev/enforced-size";
+
+  /** On a node: {@code BYTES KUBELET-VERSION}. */
+  public static final String ROOM = "keelson.dev/volume-room";
+
+  private static final long MIB = 1 << 20;
+  /** A smaller ext4 would consist mostly of its journal. */
+  private static final long BYTES_MIN = 16 * MIB;
+  /** More than any disk has, and far enough from an overflow for sums. */
+  private static final long BYTES_MAX = 1L << 53;
+
+  private LocalStorage() {}
+
+  /** The node that has the data; empty unless an agent provisioned the volume. */
+  public static Optional<String> node(PersistentVolume volume) {
+    return PersistentVolumes.localNode(volume);
+  }
+
+  public static boolean isSized(PersistentVolume volume) {
+    return volume.annotation(ENFORCED_SIZE).equals("true");
+  }
+
+  public static boolean isSized(StorageClass storageClass) {
+    return storageClass.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER)
+        && storageClass.parameters().getOrZero(ENFORCE_SIZE).equals("true");
+  }
+
+  /** The disk space that a sized volume takes for a request. */
+  public static long allocation(long requestedBytes) {
+    return Math.ceilDiv(Math.clamp(requestedBytes, BYTES_MIN, BYTES_MAX), MIB) * MIB;
+  }
+
+  /** The bytes available for new volumes. A node that was rolled back keeps the annotation, but has none. */
+  public static long room(Node node) {
+    var words = node.annotation(ROOM).split(" ", -1);
+    return words.length == 2 && words[1].equals(node.status().nodeInfo().kubeletVersion())
+        && words[0].matches("\\d{1,18}") ? Long.parseLong(words[0]) : 0;
+  }
+
+  /** The value of {@link #ROOM}. */
+  public static String roomText(Node node, long bytes) {
+    return bytes + " " + node.status().nodeInfo().kubeletVersion();
+  }
+}
