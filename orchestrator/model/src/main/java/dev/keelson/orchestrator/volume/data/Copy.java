@@ -1,0 +1,12 @@
+package dev.keelson.orchestrator.volume.data;
+
+/**
+ * A good backup of a volume.
+ *
+ * @param base see {@link Repository#base}
+ * @param server the server whose retention applies
+ * @param node the node that wrote it
+ * @param bytes the capacity of the volume at that time
+ * @param pinned whether it belongs to a named backup, which retention keeps
+ */
+public record Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned) {}

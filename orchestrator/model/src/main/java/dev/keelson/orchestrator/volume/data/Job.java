@@ -1,0 +1,43 @@
+package dev.keelson.orchestrator.volume.data;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+
+/**
+ * Idempotent work for an agent.
+ *
+ * @param id a request with a known id polls the job instead of starting it
+ * @param transfer the id of the {@link Transfer} that the job is a step of
+ */
+public record Job(String id, Kind kind, String transfer, List<Item> items, Repository repository, Peer peer) {
+  /** What the agent does. */
+  public enum Kind {
+    BACKUP,
+    FORGET,
+    /** Fills a staging directory from a snapshot. */
+    RESTORE,
+    /** Prepares a staging directory, and accepts streams with the peer's token from then on. */
+    RECEIVE,
+    SEND,
+    SEND_LAST,
+    /** Waits until no pod uses the data, and moves it out of the reach of pods. */
+    SEAL,
+    /** Makes the staged copy durable, and returns its future path. */
+    FLUSH,
+    /** Puts the staged copy in place. */
+    ACTIVATE,
+    /** Sets the sealed copy aside, or deletes it on the source of a move. */
+    RETIRE,
+    /** Puts the sealed copy back, and deletes the staged one. */
+    ABORT,
+    EXPAND
+  }
+
+  public Job {
+    requireNonNull(kind, "kind");
+    repository = requireNonNullElse(repository, Repository.NONE);
+    peer = requireNonNullElse(peer, Peer.NONE);
+  }
+}

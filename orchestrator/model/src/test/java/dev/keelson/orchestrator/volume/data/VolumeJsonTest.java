@@ -1,0 +1,47 @@
+package dev.keelson.orchestrator.volume.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class VolumeJsonTest {
+  @Test
+  void a_job_is_sent_with_its_secrets_and_printed_without() {
+    var job = new Job("j", Job.Kind.RESTORE, "t", List.of(new Item("pv", 1, true, "pv", "secret", List.of("s"))),
+        new Repository("s3://b", "e", "r", Map.of("KEY", "secret"), ""), new Peer("n", "::1", 1, "secret"));
+    assertEquals(job, VolumeJson.parse(VolumeJson.write(job).toString(), Job.class));
+    assertFalse(job.toString().contains("secret"));
+  }
+
+  @Test
+  void absent_fields_are_empty_and_unknown_ones_are_ignored() {
+    assertEquals(new Job("", Job.Kind.SEAL, "", List.of(), Repository.NONE, Peer.NONE),
+        VolumeJson.parse("{\"kind\":\"SEAL\",\"id\":null,\"repository\":{},\"later\":1}", Job.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{", "null", "{}", "{\"kind\":\"X\"}", "{\"kind\":\"SEAL\",\"items\":[null]}"})
+  void malformed_input_is_refused(String text) {
+    assertThrows(IllegalArgumentException.class, () -> VolumeJson.parse(text, Job.class));
+    assertEquals(Optional.empty(), Transfer.parse(text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"COPYING,false,true", "STOPPING,true,true", "COMMITTED,true,true", "RELEASING,false,false",
+      "ABORTING,false,true", "DONE,false,false", "FAILED,false,false"})
+  void the_annotation_holds_pods_while_no_copy_is_in_place(Transfer.Phase phase, boolean existing, boolean created) {
+    for (boolean newClaim : List.of(false, true)) {
+      var transfer = new Transfer("t", Transfer.Kind.RESTORE, phase, "a", "b", "pv", List.of(), newClaim, "1", "");
+      assertEquals(newClaim ? created : existing, Transfer.holds(transfer.annotate(PersistentVolume.empty())));
+    }
+  }
+}
