@@ -9,7 +9,10 @@ import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeSpecField;
 import dev.keelson.orchestrator.rules.fields.core.v1.VolumeNodeAffinityField;
 import dev.keelson.orchestrator.rules.pod.Scheduling;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.List;
 import java.util.Set;
 
@@ -64,11 +67,15 @@ final class PersistentVolumes {
   static void changed(PersistentVolumeField volume, PersistentVolumeField old) {
     var spec = volume.spec();
     var before = old.spec();
+    boolean moves = commitsTransfer(volume.view(), old.view());
     if (spec.view().isPresent() && before.view().isPresent()) {
       var left = sources(spec);
       var right = sources(before);
       if (spec.exact() && !before.csi().controllerExpandSecretRef().present() && left.csi().isPresent()) {
         left.csi().removeControllerExpandSecretRef(); // may be added, so that an existing volume can be expanded
+      }
+      if (moves) {
+        left.editLocal().setPath(right.local().path());
       }
       if (!spec.with(left.json()).sameAs(before.with(right.json()))) {
         spec.misspelled("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
@@ -77,6 +84,17 @@ final class PersistentVolumes {
     }
     Values.unchanged(spec.volumeMode().shownAs(volume.misspelled("volumeMode")), before.volumeMode());
     VolumeAttributes.ofChangedVolume(spec, before);
-    VolumeAffinity.changed(volume, old);
+    if (!moves) {
+      VolumeAffinity.changed(volume, old);
+    }
+  }
+
+  /** Only the update that commits a move or restore may change the node and path of a volume. */
+  private static boolean commitsTransfer(PersistentVolume volume, PersistentVolume old) {
+    var from = Transfer.of(old).filter(transfer -> transfer.phase() == Transfer.Phase.STOPPING);
+    var to = Transfer.of(volume).filter(transfer -> transfer.phase() == Transfer.Phase.COMMITTED);
+    return from.isPresent() && to.isPresent() && from.get().id().equals(to.get().id())
+        && volume.spec().hasLocal() && LocalStorage.node(old).isPresent()
+        && LocalStorage.node(volume).equals(from.map(Transfer::target));
   }
 }
