@@ -6,13 +6,13 @@ import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
-import dev.keelson.orchestrator.types.core.v1.ObjectReference;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
 import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +40,8 @@ final class NodeVolumes {
     review.old(PersistentVolume.TYPE).ifPresent(volume -> requireOwn(review, node, volume));
     review.object(PersistentVolume.TYPE).ifPresent(volume -> requireOwn(review, node, volume));
     if (review.operation() != Operation.DELETE) {
-      checkClaim(review, node, review.object(PersistentVolume.TYPE).orElseThrow().spec().claimRef());
+      checkClaim(review, node, review.object(PersistentVolume.TYPE).orElseThrow());
+      checkTransfer(review, node);
     }
   }
 
@@ -55,11 +56,24 @@ final class NodeVolumes {
     }
   }
 
-  private void checkClaim(Review review, String node, ObjectReference reference) {
-    var selected = lookup.read(PersistentVolumeClaim.TYPE, reference.namespace(), reference.name())
-        .map(VolumeClaims::selectedNode);
-    if (!selected.equals(Optional.of(node))) {
+  private void checkClaim(Review review, String node, PersistentVolume volume) {
+    var reference = volume.spec().claimRef();
+    var claim = lookup.read(PersistentVolumeClaim.TYPE, reference.namespace(), reference.name());
+    if (!claim.map(VolumeClaims::selectedNode).equals(Optional.of(node))) {
       throw review.forbidden("node \"" + node + "\" can only create volumes for claims scheduled to it");
+    }
+    // With the name of a deleted volume, the node would get the password of that volume's backups.
+    var name = "pvc-" + claim.orElseThrow().uid();
+    if (review.operation() == Operation.CREATE && !volume.name().equals(name)) {
+      throw review.forbidden("node \"" + node + "\" must name the volume of this claim \"" + name + "\"");
+    }
+  }
+
+  /** Servers act on this annotation: they would restore any volume's backup onto the node. */
+  private static void checkTransfer(Review review, String node) {
+    var before = review.old(PersistentVolume.TYPE).map(volume -> volume.annotation(Transfer.ANNOTATION)).orElse("");
+    if (!review.object(PersistentVolume.TYPE).orElseThrow().annotation(Transfer.ANNOTATION).equals(before)) {
+      throw review.forbidden("node \"" + node + "\" cannot set the annotation " + Transfer.ANNOTATION);
     }
   }
 

@@ -35,7 +35,7 @@ class NodeRestrictionTest {
       .with("", "nodes", "{'metadata':{'name':'w1','uid':'u1'}}")
       .with("", "nodes", "{'metadata':{'name':'w2'},'spec':{'podCIDRs':['10.1.2.0/24','fd00:2::/64']}}")
       .with("", "pods", "{'metadata':{'namespace':'n','name':'mine','uid':'p1'},'spec':{'nodeName':'w1'}}")
-      .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'mine',"
+      .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'mine','uid':'c1',"
           + "'annotations':{'volume.kubernetes.io/selected-node':'w1'}}}")
       .with("", "persistentvolumeclaims", "{'metadata':{'namespace':'n','name':'other',"
           + "'annotations':{'volume.kubernetes.io/selected-node':'w2'}}}")
@@ -266,7 +266,11 @@ class NodeRestrictionTest {
   @Test
   void a_node_makes_volumes_of_its_own_for_claims_that_were_sent_to_it() {
     var volumes = node("v1", "persistentvolumes");
-    assertDoesNotThrow(() -> plugin.mutate(volumes.create(volume("w1", "mine"))));
+    var named = volume("w1", "mine").replace("'v'", "'pvc-c1'");
+    assertDoesNotThrow(() -> plugin.mutate(volumes.create(named)));
+    assertTrue(refused(volumes.create(volume("w1", "mine"))).endsWith("the volume of this claim \"pvc-c1\""));
+    var annotated = named.replace("'pvc-c1'", "'pvc-c1','annotations':{'keelson.dev/transfer':'{}'}");
+    assertTrue(refused(volumes.create(annotated)).endsWith("cannot set the annotation keelson.dev/transfer"));
     assertDoesNotThrow(() -> plugin.mutate(volumes.delete(volume("w1", "gone"))));
     assertEquals("persistentvolumes \"v\" is forbidden: node \"w1\" can only create volumes for claims scheduled to"
         + " it", refused(volumes.create(volume("w1", "other"))));
