@@ -4,6 +4,7 @@ import dev.keelson.console.ConsoleFiles;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.LiveKeys;
@@ -136,7 +137,12 @@ public final class ApiServer implements AutoCloseable {
 
   /** A client within this process with the permissions of a user. */
   public ApiClient client(User user) {
-    return new RestClient(wiring.metered(new LocalTransport(localPlaces, handler, user)));
+    return new RestClient(transport(user));
+  }
+
+  /** What such a client sends its requests with. */
+  public Transport transport(User user) {
+    return wiring.metered(new LocalTransport(localPlaces, handler, user));
   }
 
   /**

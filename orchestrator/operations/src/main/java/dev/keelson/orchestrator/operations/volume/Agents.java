@@ -1,0 +1,147 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Calls the volume endpoints of agents through the API server's node proxy. */
+public record Agents(RestClient client) {
+  /** Enough for an agent to restart. Agents cancel a job that is not polled for as long. */
+  static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+
+  /** The agent did not respond, so the job may or may not be running. */
+  static final class Silent extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Silent(String node, RuntimeException cause) {
+      super("the agent of node " + node + " does not respond (" + cause.getMessage() + "); check that it runs", cause);
+    }
+  }
+
+  /** The agent is of a release without volume jobs. */
+  static final class Outdated extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Outdated(String node, Refusal cause) {
+      super("node " + node + " does not support volume operations; upgrade the agent of " + node, cause);
+    }
+  }
+
+  /**
+   * Runs a job to its end, also across a restart of the agent.
+   *
+   * @throws IOException if the job fails, or the node is down
+   */
+  public JobState run(String node, Job job, Consumer<String> progress) throws IOException, InterruptedException {
+    long heard = SystemTime.CLOCK.monotonicNanos();
+    var shown = "";
+    requireUp(node);
+    while (true) {
+      try {
+        var state = poll(node, job);
+        if (state.state() == JobState.State.DONE) {
+          return state;
+        }
+        heard = SystemTime.CLOCK.monotonicNanos();
+        if (!state.message().isEmpty() && !state.message().equals(shown)) {
+          shown = state.message();
+          progress.accept(shown);
+        }
+      } catch (Silent silent) {
+        if (SystemTime.CLOCK.monotonicNanos() - heard > SILENCE_MAX.toNanos()) {
+          throw silent;
+        }
+        Thread.sleep(Duration.ofSeconds(1));
+        requireUp(node);
+      }
+    }
+  }
+
+  public Inventory inventory(String node) throws IOException, InterruptedException {
+    return call(node, () -> VolumeJson.read(client.read(path(node)), Inventory.class));
+  }
+
+  /** Starts the job unless the agent knows it. Blocks for a second if it is still running; throws if it has failed. */
+  JobState poll(String node, Job job) throws IOException, InterruptedException {
+    boolean hasSecrets = !job.peer().token().isEmpty() || !job.repository().environment().isEmpty()
+        || job.items().stream().anyMatch(item -> !item.password().isEmpty());
+    if (hasSecrets && !isVerifiable(call(node, () -> client.get(Node.TYPE, ObjectKey.of(node))))) {
+      throw new IOException(unverifiable(node));
+    }
+    var state =
+        call(node, () -> VolumeJson.read(client.post(path(node) + "/jobs", VolumeJson.write(job)), JobState.class));
+    if (state.state() == JobState.State.FAILED) {
+      throw new IOException("node " + node + ": " + state.message());
+    }
+    return state;
+  }
+
+  boolean isUp(String node) {
+    return !node.isEmpty() && client.find(Node.TYPE, ObjectKey.of(node)).filter(Agents::isUp).isPresent();
+  }
+
+  /** After a restore of the cluster, a Node shows the conditions from the backup until its agent is back. */
+  public static boolean isUp(Node node) {
+    return node.status().isTrue("Ready") && !RestoreNotice.isUnclaimed(node);
+  }
+
+  /** Whether the proxy verifies the agent's certificate. Other agents get no passwords or tokens. */
+  public static boolean isVerifiable(Node node) {
+    return node.annotation(NodeCredentials.VERIFIABLE).equals("true");
+  }
+
+  static String unverifiable(String node) {
+    return "node " + node + " has no serving certificate from the cluster's CA; upgrade its agent, or approve its"
+        + " request in \"kubectl get csr\"";
+  }
+
+  static boolean isTransient(Refusal refusal) {
+    return refusal.code() >= 500 || Set.of(401, 409, 429).contains(refusal.code());
+  }
+
+  private void requireUp(String node) throws IOException, InterruptedException {
+    if (!call(node, () -> isUp(node))) {
+      throw new IOException("node " + node + " is not Ready; start it, or restore its volumes on another node");
+    }
+  }
+
+  private <T> T call(String node, Supplier<T> request) throws IOException, InterruptedException {
+    try {
+      return request.get();
+    } catch (Unreachable unreachable) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("interrupted while waiting for node " + node);
+      }
+      throw new Silent(node, unreachable);
+    } catch (Refusal refusal) {
+      if (isTransient(refusal)) {
+        throw new Silent(node, refusal);
+      }
+      if (refusal.code() != 404 && refusal.code() != 413) {
+        throw new IOException("the request to node " + node + " was refused: " + refusal.text(), refusal);
+      }
+      throw client.find(Node.TYPE, ObjectKey.of(node)).isPresent() ? new Outdated(node, refusal)
+          : new IOException("node " + node + " does not exist; restore its volumes on another node", refusal);
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException("node " + node + " sent a malformed response; run the same release on it", malformed);
+    }
+  }
+
+  private static String path(String node) {
+    return "/api/v1/nodes/" + node + "/proxy/volumes";
+  }
+}

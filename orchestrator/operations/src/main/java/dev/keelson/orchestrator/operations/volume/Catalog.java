@@ -1,0 +1,126 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The good backups of each volume, and the key to them. Both are in the store, and so in its backups. */
+public record Catalog(ApiClient client) {
+  private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
+  private static final String NAMESPACE = "kube-system";
+  private static final String LABEL = "keelson.dev/volume-backups";
+  private static final String RECORD = "record";
+  private static final ObjectKey SECRET = new ObjectKey(NAMESPACE, "keelson-volume-backups");
+  private static final String KEY = "key";
+  private static final String HMAC = "HmacSHA256";
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** A volume whose record is malformed has no backups. */
+  public List<BackupRecord> all() {
+    var records = new ArrayList<BackupRecord>();
+    for (var map : client.list(ConfigMap.TYPE, new Selection(NAMESPACE, LABEL, ""))) {
+      try {
+        records.add(read(map));
+      } catch (UserError malformed) {
+        LOG.warn("{}", malformed.getMessage());
+      }
+    }
+    return records;
+  }
+
+  /** The password of a volume's repository, which reveals nothing about other volumes. Creates the key if needed. */
+  public String password(String volume) {
+    var key = Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey)).data().find(KEY)
+        .filter(bytes -> bytes.length > 0)
+        .orElseThrow(() -> new UserError("Secret " + SECRET + " has no key; restore it from a backup"));
+    try {
+      var mac = Mac.getInstance(HMAC);
+      mac.init(new SecretKeySpec(key, HMAC));
+      return HexFormat.of().formatHex(mac.doFinal(volume.getBytes(UTF_8)));
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException("this Java lacks " + HMAC, impossible);
+    }
+  }
+
+  private Secret createKey() {
+    var key = new byte[32];
+    RANDOM.nextBytes(key);
+    var secret = Secret.empty().setData(Map.of(KEY, key));
+    secret.editMetadata().setName(SECRET.name());
+    return client.create(Secret.TYPE, NAMESPACE, secret);
+  }
+
+  /** Replaces an entry for the same snapshot. */
+  public void add(PersistentVolume volume, Copy copy) {
+    var _ = Conflicts.retry(() -> {
+      var stored = client.find(ConfigMap.TYPE, key(volume.name()));
+      var others = stored.stream().flatMap(map -> read(map).copies().stream())
+          .filter(other -> !other.snapshot().equals(copy.snapshot()));
+      var copies = Stream.concat(Stream.of(copy), others)
+          .sorted(Comparator.comparing((Copy each) -> Instant.parse(each.time())).reversed()).toList();
+      var claim = volume.spec().claimRef();
+      var map = withRecord(stored.orElseGet(ConfigMap::empty), new BackupRecord(volume.name(), claim.namespace(),
+          claim.name(), PersistentVolumes.storageClass(volume), List.copyOf(volume.spec().accessModes().texts()),
+          LocalStorage.isSized(volume), copies));
+      return stored.isPresent() ? client.update(ConfigMap.TYPE, map) : client.create(ConfigMap.TYPE, NAMESPACE, map);
+    });
+  }
+
+  /** The record is deleted with its last copy. */
+  public void remove(String volume, Set<String> snapshots) {
+    var _ = Conflicts.retry(() -> client.find(ConfigMap.TYPE, key(volume)).map(map -> {
+      var old = read(map);
+      var copies = old.copies().stream().filter(copy -> !snapshots.contains(copy.snapshot())).toList();
+      if (copies.isEmpty()) {
+        client.deleteIfThere(ConfigMap.TYPE, key(volume), Deletion.usual().ifVersion(map.metadata().resourceVersion()));
+        return map;
+      }
+      return client.update(ConfigMap.TYPE, withRecord(map, new BackupRecord(
+          volume, old.namespace(), old.claim(), old.storageClass(), old.accessModes(), old.sized(), copies)));
+    }));
+  }
+
+  private static ConfigMap withRecord(ConfigMap old, BackupRecord backups) {
+    var map = old.copy().setData(Map.of(RECORD, VolumeJson.write(backups).toString()));
+    map.editMetadata().setName(key(backups.volume()).name()).editLabels().put(LABEL, "true");
+    return map;
+  }
+
+  private static BackupRecord read(ConfigMap map) {
+    try {
+      return VolumeJson.parse(map.data().getOrZero(RECORD), BackupRecord.class);
+    } catch (IllegalArgumentException malformed) {
+      throw new UserError("ConfigMap " + ObjectKey.of(map) + " is malformed; correct or delete it", malformed);
+    }
+  }
+
+  private static ObjectKey key(String volume) {
+    return new ObjectKey(NAMESPACE, "keelson-volume-" + volume);
+  }
+}
