@@ -1,0 +1,120 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import dev.keelson.orchestrator.volume.data.Transfer.Phase;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What an agent does with one volume. Each directory is a string, which is empty if it does not exist. */
+final class ModelAgent {
+  static final String BACKUP = "backup";
+
+  String home = "";
+  String held = "";
+  String incoming = "";
+  String replaced = "";
+  boolean inUse;
+  boolean failsNextJob;
+  boolean isSlow;
+
+  private final String node;
+  private final Map<String, JobState> jobs = new HashMap<>();
+  private String token = "";
+
+  ModelAgent(String node) {
+    this.node = node;
+  }
+
+  void restart() {
+    jobs.clear();
+    token = "";
+  }
+
+  /** @param peer the receiver, if it is reachable */
+  JobState handle(Job job, Supplier<Transfer> stored, Optional<ModelAgent> peer) {
+    assertTrue(job.id().matches("[a-z0-9-]{1,63}"), job.id());
+    var known = jobs.get(job.id());
+    if (known != null && known.state() == JobState.State.DONE) {
+      return known;
+    }
+    var transfer = stored.get();
+    var state = failsNextJob || !transfer.id().equals(job.transfer()) || !isDue(job.kind(), transfer.phase())
+        ? JobState.State.FAILED : run(job, transfer, peer, known == null || isSlow);
+    failsNextJob = false;
+    var result = new JobState(state, job.kind() + " " + state,
+        Map.of(job.items().getFirst().volume(), job.kind() == Job.Kind.RESTORE ? "s1" : "/" + node));
+    jobs.put(job.id(), result);
+    return result;
+  }
+
+  private static boolean isDue(Job.Kind kind, Phase phase) {
+    return switch (kind) {
+      case RESTORE, SEND -> phase == Phase.COPYING;
+      case RECEIVE -> phase == Phase.COPYING || phase == Phase.STOPPING;
+      case SEAL, SEND_LAST, FLUSH -> phase == Phase.STOPPING;
+      case ACTIVATE -> phase == Phase.COMMITTED;
+      case RETIRE -> phase == Phase.RELEASING;
+      case ABORT -> phase == Phase.ABORTING;
+      case BACKUP, FORGET, EXPAND -> false;
+    };
+  }
+
+  private JobState.State run(Job job, Transfer transfer, Optional<ModelAgent> peer, boolean partly) {
+    switch (job.kind()) {
+      case RECEIVE -> {
+        if (token.isEmpty() && !incoming.isEmpty()) {
+          return JobState.State.FAILED; // the restart may have lost data that was not synced
+        }
+        token = job.peer().token();
+      }
+      case RESTORE -> {
+        return fill(BACKUP, partly);
+      }
+      case SEND, SEND_LAST -> {
+        return peer.filter(agent -> agent.token.equals(job.peer().token()))
+            .map(agent -> agent.fill(job.kind() == Job.Kind.SEND ? home : held, partly)).orElse(JobState.State.FAILED);
+      }
+      case SEAL -> {
+        if (inUse) {
+          return JobState.State.RUNNING;
+        }
+        held += home;
+        home = "";
+      }
+      case ACTIVATE -> {
+        home += incoming;
+        incoming = "";
+      }
+      case RETIRE, ABORT -> cleanUp(transfer);
+      default -> { }
+    }
+    return JobState.State.DONE;
+  }
+
+  private JobState.State fill(String data, boolean partly) {
+    incoming = partly ? "partial" : data;
+    return partly ? JobState.State.RUNNING : JobState.State.DONE;
+  }
+
+  /** Also what an agent does by itself when it returns. */
+  void cleanUp(Transfer transfer) {
+    if (transfer.phase() == Phase.ABORTING || transfer.phase() == Phase.FAILED) {
+      home += held;
+      held = "";
+      incoming = "";
+    } else if (transfer.phase() == Phase.RELEASING || transfer.phase() == Phase.DONE) {
+      if (!node.equals(transfer.target())) {
+        held += home;
+        home = "";
+      }
+      replaced += transfer.kind() == Transfer.Kind.RESTORE ? held : "";
+      held = "";
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Transfer.Phase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+final class TransfersTest {
+  private static final ObjectKey CLAIM = TwoNodes.CLAIM;
+  private static final ObjectKey NEW = new ObjectKey("default", "new");
+
+  private final LiveApi api;
+  private final TwoNodes nodes;
+
+  TransfersTest(@TempDir Path directory) {
+    api = LiveApi.start(directory);
+    nodes = new TwoNodes(api);
+  }
+
+  @AfterEach
+  void close() {
+    api.close();
+  }
+
+  /** Gives each transfer enough steps to reach the phase, and returns the phases that they are in. */
+  private List<Phase> driveTo(Phase last, String... volumes) throws IOException, InterruptedException {
+    for (int step = 0; step < 12; step++) {
+      for (var volume : volumes) {
+        if (nodes.state(volume).transfer().phase() != last) {
+          nodes.driver(volume).step();
+        }
+      }
+      if (nodes.admin.find(Pod.TYPE, TwoNodes.POD).filter(Pod::isDeleting).isPresent()) {
+        nodes.remove(ResourceTypes.PODS, TwoNodes.POD);
+      }
+    }
+    return Stream.of(volumes).map(volume -> nodes.state(volume).transfer().phase()).toList();
+  }
+
+  private static void assertFails(String expected, Executable call) {
+    var message = String.valueOf(assertThrows(IOException.class, call).getMessage());
+    assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void the_claims_of_a_pod_wait_for_each_other_and_fail_or_move_together() throws Exception {
+    nodes.deploy("data", "log");
+    var pod = nodes.admin.get(Pod.TYPE, TwoNodes.POD);
+    nodes.agent("a", "log").isSlow = true;
+    assertEquals(List.of("data", "log"), nodes.transfers().move(CLAIM, ""));
+    assertEquals(List.of(Phase.COPYING, Phase.COPYING), driveTo(Phase.DONE, "data", "log"));
+    assertEquals(pod, nodes.admin.get(Pod.TYPE, TwoNodes.POD));
+
+    nodes.agent("a", "log").isSlow = false;
+    nodes.agent("a", "log").inUse = true;
+    assertEquals(List.of(Phase.STOPPING, Phase.STOPPING), driveTo(Phase.DONE, "data", "log"));
+    nodes.agent("a", "log").failsNextJob = true;
+    assertEquals(List.of(Phase.FAILED, Phase.FAILED), driveTo(Phase.DONE, "data", "log"));
+    assertFails("claim default/log cannot move: node a: SEAL FAILED", () -> nodes.transfers().await("data", _ -> { }));
+
+    nodes.agent("a", "log").inUse = false;
+    nodes.transfers().move(CLAIM, "b");
+    assertEquals(List.of(Phase.DONE, Phase.DONE), driveTo(Phase.DONE, "data", "log"));
+    assertEquals("b", VolumeClaims.selectedNode(nodes.admin.get(PersistentVolumeClaim.TYPE, CLAIM)));
+    assertEquals(2, nodes.admin.list(Event.TYPE, Selection.ofFields("reason=VolumeMoved")).size());
+  }
+
+  @Test
+  void a_repeated_command_joins_its_transfer_and_another_is_refused() throws Exception {
+    nodes.deploy("data");
+    nodes.transfers().move(CLAIM, "b");
+    var first = nodes.state("data").transfer();
+    assertEquals(List.of("data"), nodes.transfers().move(CLAIM, ""));
+    assertFails("is being moved to node b", () -> nodes.transfers().move(CLAIM, "a"));
+    assertFails("is being moved to node b", () -> nodes.restore(CLAIM, ""));
+    assertEquals(first, nodes.state("data").transfer());
+    var created = nodes.restore(NEW, "");
+    assertEquals(created, nodes.restore(NEW, ""));
+  }
+
+  @Test
+  void a_move_that_cannot_work_changes_nothing() {
+    nodes.deploy("data");
+    nodes.beforeWrite = () -> {
+      throw new AssertionError("a write");
+    };
+    assertFails("default/new does not exist", () -> nodes.transfers().move(NEW, "b"));
+    assertFails("node c does not exist", () -> nodes.transfers().move(CLAIM, "c"));
+    assertFails("already on node a", () -> nodes.transfers().move(CLAIM, "a"));
+    nodes.isOutdated = true;
+    assertFails("upgrade the agent of a", () -> nodes.transfers().move(CLAIM, "b"));
+    nodes.setReady("a", false);
+    assertFails("keelson volumes restore default/data", () -> nodes.transfers().move(CLAIM, "b"));
+    nodes.admin.delete(PersistentVolumeClaim.TYPE, CLAIM, Deletion.usual());
+    assertFails("is being deleted", () -> nodes.transfers().move(CLAIM, "b"));
+  }
+
+  @Test
+  void an_agent_that_cannot_be_verified_gets_no_password() throws Exception {
+    var volume = nodes.restore(NEW, "b");
+    nodes.admin.patch(Node.TYPE, ObjectKey.of("b"), Patch.merge(Yaml.object("metadata: {annotations: null}")));
+    driveTo(Phase.ABORTING, volume);
+    assertEquals(Agents.unverifiable("b"), nodes.state(volume).transfer().message());
+    assertEquals("", nodes.agent("b", volume).incoming);
+  }
+
+  @Test
+  @Timeout(120)
+  void a_server_that_becomes_the_leader_restores_into_a_new_claim() throws Exception {
+    var volume = nodes.restore(NEW, "b");
+    var asked = new AtomicBoolean();
+    try (var _ = TransferDriver.start(new RestClient(nodes), () -> asked.getAndSet(true), new Random(1))) {
+      nodes.transfers().await(volume, _ -> { });
+    }
+    var claim = nodes.admin.get(PersistentVolumeClaim.TYPE, NEW);
+    assertEquals(volume, claim.spec().volumeName());
+    assertEquals("", PersistentVolumes.mismatch(nodes.state(volume).volume(), claim));
+    assertEquals(ModelAgent.BACKUP, nodes.agent("b", volume).home);
+  }
+
+  @Test
+  void a_failed_restore_deletes_its_new_claim_and_still_reports_the_cause() throws Exception {
+    var volume = nodes.restore(NEW, "b");
+    nodes.agent("b", volume).failsNextJob = true;
+    driveTo(Phase.FAILED, volume);
+    assertTrue(nodes.admin.get(PersistentVolumeClaim.TYPE, NEW).isDeleting());
+    assertTrue(nodes.state(volume).volume().isDeleting());
+    nodes.remove(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume));
+    assertFails("node b: RESTORE FAILED", () -> nodes.transfers().await(volume, _ -> { }));
+  }
+
+  @Test
+  void a_restore_replaces_a_move_to_a_lost_node_and_keeps_its_pods() throws Exception {
+    nodes.deploy("data");
+    nodes.transfers().move(CLAIM, "b");
+    driveTo(Phase.COMMITTED, "data");
+    nodes.remove(ResourceTypes.NODES, ObjectKey.of("b"));
+    assertEquals(List.of(Phase.DONE), driveTo(Phase.DONE, nodes.restore(CLAIM, "")));
+    assertEquals(ModelAgent.BACKUP, nodes.agent("a", "data").home);
+    assertEquals("", nodes.admin.get(Pod.TYPE, TwoNodes.POD).spec().nodeName());
+  }
+
+  @Test
+  void a_restore_of_the_cluster_aborts_only_earlier_transfers() throws Exception {
+    nodes.deploy("data");
+    nodes.transfers().move(CLAIM, "b");
+    var notice = new RestoreNotice(nodes.admin);
+    notice.publish(Long.parseLong(nodes.state("data").volume().metadata().resourceVersion()) + 1);
+    List.of("a", "b").forEach(notice::claim);
+    assertEquals(List.of(Phase.FAILED, Phase.DONE), driveTo(Phase.DONE, "data", nodes.restore(NEW, "")));
+  }
+
+  @Test
+  void only_the_commit_changes_the_node_and_path() throws Exception {
+    nodes.deploy("data");
+    nodes.transfers().move(CLAIM, "b");
+    assertThrows(Refusal.class, () -> nodes.state("data").commit("/b"));
+    driveTo(Phase.STOPPING, "data");
+    var state = nodes.state("data");
+    assertThrows(Refusal.class, () -> state.write(volume -> TransferState.locate(volume.copy(), "a", "/b")));
+    assertThrows(Refusal.class, () -> state.write(volume -> TransferState.locate(volume.copy(), "b", "/a")));
+    assertThrows(Refusal.class, () -> state.write(
+        volume -> TransferState.locate(state.transfer().with(Phase.COMMITTED, "").annotate(volume), "c", "/b")));
+  }
+
+  @Test
+  void the_secret_of_a_killed_command_is_deleted_later() throws Exception {
+    var used = new TransferSecret(nodes.admin, nodes.state(nodes.restore(NEW, "")).transfer().id());
+    var unused = new TransferSecret(nodes.admin, "killed");
+    unused.create(used.read().orElseThrow());
+    TransferSecret.deleteUnused(nodes.admin, SystemTime.CLOCK.instant());
+    assertTrue(unused.read().isPresent());
+    TransferSecret.deleteUnused(nodes.admin, Instant.MAX);
+    assertTrue(unused.read().isEmpty() && used.read().isPresent());
+  }
+
+  @Test
+  void two_servers_share_the_catalog_and_its_key() {
+    nodes.deploy("data");
+    var volume = nodes.admin.get(PersistentVolume.TYPE, ObjectKey.of("data"));
+    var one = new Catalog(new RestClient(nodes));
+    var other = new Catalog(nodes.admin);
+    var newer = new Copy("s2", "2026-01-01T00:00:00.5Z", "/backups", "other", "a", 1, false);
+    nodes.beforeWrite = () -> other.add(volume, newer);
+    one.add(volume, TwoNodes.COPY);
+    assertEquals(List.of(newer, TwoNodes.COPY), other.all().getFirst().copies());
+    other.remove("data", Set.of("s1"));
+    assertEquals(List.of(newer), other.all().getFirst().copies());
+    other.remove("data", Set.of("s2"));
+    assertEquals(List.of(), other.all());
+
+    nodes.beforeWrite = () -> other.password("data");
+    assertEquals(one.password("data"), other.password("data"));
+    assertNotEquals(one.password("data"), one.password("log"));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The local volumes that must be on one node with a claim, because pods use them together.
+ *
+ * @param volumes the claim's own comes first, if it has one
+ * @param pods as they would be created again: with a nodeName only if their template has one
+ */
+record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
+  static ClaimGroup of(RestClient client, ObjectKey claim) {
+    var active = new ClaimPods(client, claim).active();
+    var volumes = new ArrayList<PersistentVolume>();
+    var pods = new LinkedHashMap<String, Pod>();
+    var seen = new HashSet<>(Set.of(claim.name()));
+    for (var due = new ArrayDeque<>(seen); !due.isEmpty(); ) {
+      var name = due.remove();
+      var volume = client.find(PersistentVolumeClaim.TYPE, new ObjectKey(claim.namespace(), name))
+          .flatMap(found -> localVolume(client, found));
+      volume.ifPresent(volumes::add);
+      for (var pod : active) {
+        if ((volume.isPresent() || name.equals(claim.name())) && ClaimPods.claims(pod).contains(name)) {
+          pods.put(pod.name(), pod);
+          ClaimPods.claims(pod).stream().filter(seen::add).forEach(due::add);
+        }
+      }
+    }
+    return new ClaimGroup(volumes, pods.values().stream().map(pod -> successor(client, pod)).toList());
+  }
+
+  /** A claim's author can name any volume, so the volume must refer to the claim too. */
+  static Optional<PersistentVolume> localVolume(ApiClient client, PersistentVolumeClaim claim) {
+    return Optional.of(claim.spec().volumeName()).filter(name -> !name.isEmpty())
+        .flatMap(name -> client.find(PersistentVolume.TYPE, ObjectKey.of(name)))
+        .filter(volume -> PersistentVolumes.isFor(volume, claim) && LocalStorage.node(volume).isPresent());
+  }
+
+  private static Pod successor(ApiClient client, Pod pod) {
+    var owner = ClaimPods.controller(pod).orElse(OwnerReference.ABSENT);
+    var key = new ObjectKey(pod.namespace(), owner.name());
+    Optional<PodTemplateSpec> template = switch (owner.kind()) {
+      case "ReplicaSet" -> client.find(ReplicaSet.TYPE, key).map(set -> set.spec().template());
+      case "StatefulSet" -> client.find(StatefulSet.TYPE, key).map(set -> set.spec().template());
+      case "Job" -> client.find(Job.TYPE, key).map(job -> job.spec().template());
+      case "ReplicationController" -> client.find(ReplicationController.TYPE, key).map(set -> set.spec().template());
+      default -> Optional.empty();
+    };
+    var next = pod.copy();
+    next.editSpec().setNodeName(template.map(found -> found.spec().nodeName()).orElse(""));
+    return next;
+  }
+}

@@ -1,0 +1,89 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
+import dev.keelson.orchestrator.scheduler.snapshot.node.Toleration;
+import dev.keelson.orchestrator.selector.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodSpec;
+import dev.keelson.orchestrator.types.core.v1.TolerationOperator;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides which node can take volumes.
+ *
+ * @param source where they are now, or empty
+ * @param bytes the room that they need
+ * @param pods see {@link ClaimGroup#pods}
+ */
+record TargetPlan(String source, long bytes, List<Pod> pods) {
+  /** These remain for a moment on a node that has become Ready. */
+  private static final Set<String> READINESS_TAINTS =
+      Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
+
+  /**
+   * Returns the target.
+   *
+   * @param wanted empty for the node with the most room, other than the source
+   */
+  String choose(List<Node> nodes, String wanted) throws IOException {
+    var candidates = nodes.stream()
+        .filter(node -> wanted.isEmpty() ? !node.name().equals(source) : node.name().equals(wanted))
+        .sorted(Comparator.comparingLong((Node node) -> Agents.isUp(node) ? LocalStorage.room(node) : -1).reversed())
+        .toList();
+    if (candidates.isEmpty()) {
+      throw new IOException(wanted.isEmpty() ? "there is no other node for the volume; join one first"
+          : "node " + wanted + " does not exist; choose one from \"kubectl get nodes\"");
+    }
+    return candidates.stream().filter(node -> obstacle(node).isEmpty()).findFirst().orElseThrow(() -> new IOException(
+        (wanted.isEmpty() ? "no node can take the volume: " : "") + obstacle(candidates.getFirst()).orElseThrow()))
+        .name();
+  }
+
+  Optional<String> obstacle(Node node) {
+    var name = "node " + node.name();
+    if (!Agents.isUp(node)) {
+      return Optional.of(name + " is not Ready; start it, or choose another node");
+    }
+    if (!Agents.isVerifiable(node)) {
+      return Optional.of(Agents.unverifiable(node.name()));
+    }
+    if (LocalStorage.room(node) < bytes) {
+      return Optional.of("%s has room for %d MiB, but the data needs %d MiB; free disk space, or choose another node"
+          .formatted(name, LocalStorage.room(node) >> 20, Math.ceilDiv(bytes, 1 << 20)));
+    }
+    if (node.name().equals(source)) {
+      return Optional.empty();
+    }
+    if (node.spec().unschedulable()) {
+      return Optional.of(name + " is cordoned; uncordon it, or choose another node");
+    }
+    return pods.stream().flatMap(pod -> conflict(pod.spec(), node).stream().map(cause -> "pod " + ObjectKey.of(pod)
+        + " cannot run on " + name + " because of " + cause + "; change that, or choose another node")).findFirst();
+  }
+
+  private static Optional<String> conflict(PodSpec pod, Node node) {
+    if (!pod.nodeName().isEmpty() && !pod.nodeName().equals(node.name())) {
+      return Optional.of("the nodeName in its template");
+    }
+    if (!node.metadata().labels().entrySet().containsAll(pod.nodeSelector().entrySet())) {
+      return Optional.of("its nodeSelector");
+    }
+    var required = pod.affinity().nodeAffinity().requiredDuringSchedulingIgnoredDuringExecution();
+    if (required.isPresent() && !NodeSelector.matches(required, node)) {
+      return Optional.of("its node affinity");
+    }
+    var tolerations = pod.tolerations().stream().map(each ->
+        new Toleration(each.key(), each.operator() == TolerationOperator.EXISTS, each.value(), each.effect())).toList();
+    return node.spec().taints().stream().filter(taint -> !READINESS_TAINTS.contains(taint.key()))
+        .map(taint -> new Taint(taint.key(), taint.value(), taint.effect()))
+        .filter(taint -> !taint.isPreference() && !taint.isToleratedBy(tolerations))
+        .findFirst().map(taint -> "the taint " + taint.key());
+  }
+}

@@ -1,0 +1,106 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out moves and restores on the server that leads the store; a witness hands leadership to a server. Two
+ * drivers may overlap, because phase changes are conditional and agents refuse the jobs of a past phase.
+ */
+public final class TransferDriver implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TransferDriver.class);
+  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Backoff BACKOFF = new Backoff(PAUSE, Duration.ofSeconds(15));
+
+  private final RestClient client;
+  private final BooleanSupplier leads;
+  private final TypedInformer<PersistentVolume> volumes;
+  private final Map<Running, Thread> threads = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  private record Running(String volume, String id) {}
+
+  private TransferDriver(RestClient client, BooleanSupplier leads, TypedInformer<PersistentVolume> volumes) {
+    this.client = client;
+    this.leads = leads;
+    this.volumes = volumes;
+  }
+
+  public static TransferDriver start(RestClient client, BooleanSupplier leads, RandomGenerator random) {
+    var volumes = TypedInformer.start(client, PersistentVolume.TYPE, Selection.ALL, random);
+    var driver = new TransferDriver(client, leads, volumes);
+    volumes.listen((_, after) -> after.flatMap(TransferDriver::running).ifPresent(driver::ensureThread));
+    return driver;
+  }
+
+  private static Optional<Running> running(PersistentVolume volume) {
+    return TransferState.running(volume).filter(_ -> LocalStorage.node(volume).isPresent())
+        .map(transfer -> new Running(volume.name(), transfer.id()));
+  }
+
+  private void ensureThread(Running transfer) {
+    threads.computeIfAbsent(transfer, _ -> Thread.ofVirtual().name("volume-transfer").start(() -> {
+      try {
+        drive(transfer);
+      } catch (InterruptedException ending) {
+        Thread.currentThread().interrupt();
+      } finally {
+        threads.remove(transfer);
+      }
+    }));
+  }
+
+  private void drive(Running transfer) throws InterruptedException {
+    do {
+      if (driveWhileLeading(transfer)) {
+        return;
+      }
+      Thread.sleep(PAUSE);
+    } while (!closed && volumes.lister().get(ObjectKey.of(transfer.volume())).flatMap(TransferDriver::running)
+        .equals(Optional.of(transfer)));
+  }
+
+  /** Whether the transfer has ended. */
+  private boolean driveWhileLeading(Running transfer) throws InterruptedException {
+    var steps = new TransferSteps(client, transfer.volume(), transfer.id(), SystemTime.CLOCK);
+    int failures = 0;
+    while (!closed && leads.getAsBoolean()) {
+      try {
+        var next = steps.step();
+        if (next == TransferSteps.Next.NEVER) {
+          return true;
+        }
+        failures = 0;
+        Thread.sleep(next == TransferSteps.Next.SOON ? PAUSE : Duration.ZERO);
+      } catch (IOException | RuntimeException failed) {
+        LOG.warn("Failed to continue the transfer of volume {}; will retry: {}", transfer.volume(), Causes.of(failed));
+        failures++;
+        Thread.sleep(BACKOFF.after(failures));
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    volumes.close();
+    threads.values().forEach(Thread::interrupt);
+  }
+}
