@@ -24,6 +24,7 @@ import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.agent.volume.home.Homes;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -114,6 +115,7 @@ public final class NodeReset {
     for (var data : dataDirectories) {
       if (Files.exists(data.resolve("lock"))) {
         files.unmountBelow(data.resolve("pods"));
+        Homes.unmountImages(data.resolve("volumes"), linux);
         files.unmountBelow(data.resolve("containerd/tmpmounts"));
         files.unmountBelow(data.resolve("containerd/io.containerd.grpc.v1.cri"));
       }

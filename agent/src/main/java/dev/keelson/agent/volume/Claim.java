@@ -3,6 +3,7 @@ package dev.keelson.agent.volume;
 import dev.keelson.agent.csi.mount.PodVolume;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.HostPathType;
@@ -15,6 +16,8 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.volume.CsiVolume;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -35,28 +38,36 @@ final class Claim implements VolumeKind {
   private final ClaimGroups groups;
   private final DriverVolume drivers;
   private final Nfs nfs;
+  private final Homes homes;
 
   /** By the path of the data: whether a pod is the first user of a volume must not change until it has its link. */
   private final KeyedLocks<Path> busy = new KeyedLocks<>();
 
-  Claim(ReferencedObjects objects, String node, ClaimGroups groups, DriverVolume drivers, Nfs nfs) {
+  Claim(ReferencedObjects objects, String node, ClaimGroups groups, DriverVolume drivers, Nfs nfs, Homes homes) {
     this.objects = objects;
     this.node = node;
     this.groups = groups;
     this.drivers = drivers;
     this.nfs = nfs;
+    this.homes = homes;
   }
 
   @Override
   public void prepare(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
     var link = link(directory, volume);
-    if (Files.exists(link, LinkOption.NOFOLLOW_LINKS) || drivers.isReady(pod, volume)
-        || nfs.isMounted(directory, volume)) {
+    if (Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
+      reopen(Files.readSymbolicLink(link));
+      return;
+    }
+    if (drivers.isReady(pod, volume) || nfs.isMounted(directory, volume)) {
       return;
     }
     var claim = claim(pod, volume);
     var bound = persistentVolume(claim);
+    if (Transfer.holds(bound)) {
+      throw new ConfigFailure("persistentvolume \"" + bound.name() + "\" is being moved or restored");
+    }
     checkNode(bound);
     boolean block = checkMode(pod, volume, bound);
     var ofDriver = ofDriver(pod, volume, claim, bound);
@@ -68,6 +79,26 @@ final class Claim implements VolumeKind {
       nfs.prepareClaim(directory, pod, volume, bound);
       return;
     }
+    try (var _ = homes.gate().block(bound.name())) {
+      if (LocalStorage.isSized(bound)) {
+        homes.openForPod(homes.home(bound.name()), true);
+      }
+      createLink(directory, pod, volume, bound, block);
+    }
+  }
+
+  /** Links survive a reboot, and mounts do not. The runtime would replace missing data with an empty directory. */
+  private void reopen(Path data) throws IOException, InterruptedException {
+    int depth = homes.directory().getNameCount();
+    if (data.startsWith(homes.directory()) && data.getNameCount() > depth) {
+      var home = homes.directory().resolve(data.getName(depth));
+      homes.open(home, data.equals(Homes.data(home, true)));
+    }
+  }
+
+  private void createLink(PodDirectory directory, Pod pod, Volume volume, PersistentVolume bound, boolean block)
+      throws ConfigFailure, IOException, InterruptedException {
+    var link = link(directory, volume);
     var data = block ? device(bound.spec()) : data(bound.spec());
     busy.lock(data);
     try {

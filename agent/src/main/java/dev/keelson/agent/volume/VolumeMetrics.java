@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The number of volumes, and the statistics of claims. Any thread.
  *
- * <p>The size that a local claim requests is not enforced: it is full when its file system is. So capacity and free
- * space are those of the file system, and only the usage is the claim's own. CSI drivers report all three.
+ * <p>Capacity and free space of a local claim are those of its file system or quota, which it shares with others unless
+ * its size is enforced. The usage is the claim's own. CSI drivers report all three.
  */
 public final class VolumeMetrics {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeMetrics.class);

@@ -13,6 +13,8 @@ import dev.keelson.agent.pod.environment.EnvFile;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.agent.volume.home.Gate;
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.types.core.v1.Container;
@@ -55,13 +57,15 @@ public final class Volumes implements AutoCloseable {
   private final SubPaths parts;
   private final CsiVolumes csi;
   private final Nfs nfs;
+  private final Homes homes;
 
   /** Uids of pods that had something here when the agent started. */
   private final List<String> found;
 
-  Volumes(Path pods, ApiClient client, String nodeName, long memoryBytes, InstantSource clock, Linux linux,
+  Volumes(Path podsDirectory, ApiClient client, String nodeName, long memoryBytes, InstantSource clock, Linux linux,
       PluginDirectories plugins) throws IOException {
-    this.pods = pods;
+    this.pods = podsDirectory.toRealPath(); // the kernel names mounts by their real paths
+    this.homes = new Homes(podsDirectory.resolveSibling("volumes"), pods, linux);
     try (var directories = Files.list(pods)) {
       this.found = directories.map(directory -> directory.getFileName().toString()).toList();
     }
@@ -77,7 +81,7 @@ public final class Volumes implements AutoCloseable {
     var ofDrivers = new DriverVolume(csi);
     var kinds = new VolumeKinds(new Projection(objects, tokens, new NodeResources(objects, nodeName)), mounting,
         memoryBytes, clock, nfs, ofDrivers,
-        new Claim(objects, nodeName, new ClaimGroups(pods, reporting), ofDrivers, nfs));
+        new Claim(objects, nodeName, new ClaimGroups(pods, reporting), ofDrivers, nfs, homes));
     this.statistics =
         new VolumeStatistics(pods, kinds, csi, nfs, new NfsStatistics(pods, nfs, linux, clock), linux, operations);
     this.setup = new VolumeSetup(pods, kinds, parts, csi, statistics, clock);
@@ -93,6 +97,14 @@ public final class Volumes implements AutoCloseable {
   /** Sets who is notified of problems with running pods, and of those that affect all pods. */
   public void reportTo(EventRecorder events, PartHealth health) {
     reporting.to(events, health);
+  }
+
+  public Homes homes() {
+    return homes;
+  }
+
+  public Gate gate() {
+    return homes.gate();
   }
 
   /** For the registry of plugins. */
@@ -125,15 +137,14 @@ public final class Volumes implements AutoCloseable {
   /**
    * Finds existing volumes.
    *
-   * @param podsDirectory has a directory for each pod, named by its uid
+   * @param podsDirectory has a directory for each pod, named by its uid; local volumes are beside it
    * @param memoryBytes what the node has for pods
    */
   public static Volumes open(Path podsDirectory, ApiClient client, String nodeName, long memoryBytes,
       InstantSource clock, PluginDirectories plugins) throws IOException {
-    // The kernel names mounts by their real paths.
     var pods = Files.createDirectories(podsDirectory).toRealPath();
     Permissions.set(pods, Permissions.PRIVATE_DIRECTORY); // secrets are there, which every container may read
-    var volumes = new Volumes(pods, client, nodeName, memoryBytes, clock, new NativeLinux(), plugins);
+    var volumes = new Volumes(podsDirectory, client, nodeName, memoryBytes, clock, new NativeLinux(), plugins);
     volumes.drivers().start();
     volumes.updates.start();
     return volumes;

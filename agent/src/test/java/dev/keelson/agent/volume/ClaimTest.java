@@ -13,8 +13,11 @@ import dev.keelson.agent.linux.OpenDirectory;
 import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -189,5 +192,22 @@ final class ClaimTest {
     assertTrue(refusal.endsWith("PVC ns/p-v was not created for pod ns/p (pod is not owner)"), refusal);
     stage.api.with(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim.formatted("u1"));
     assertEquals(stage.elsewhere, stage.place(pod));
+  }
+
+  @Test
+  void a_pod_waits_while_its_volume_is_held_or_its_data_is_missing() throws Exception {
+    var home = Files.createDirectory(stage.volumes.homes().home("pv"));
+    var spec = "{'local': {'path': '" + home + "'}, 'claimRef': {'uid': 'c1'}}";
+    var pod = pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}");
+    claim(spec);
+    var move = new Transfer("t", Transfer.Kind.MOVE, Transfer.Phase.STOPPING, "n1", "n2", "", List.of(), false, "", "");
+    stage.api.with(ResourceTypes.PERSISTENT_VOLUMES,
+        move.annotate(stage.api.get(PersistentVolume.TYPE, ObjectKey.of("pv"))).json().toString());
+    assertTrue(stage.refusal(pod).endsWith("is being moved or restored"));
+    claim(spec);
+    assertEquals(home, stage.place(pod));
+    assertEquals(1, stage.volumes.gate().users("pv", List.of(Pod.of(pod))).size());
+    Files.delete(home);
+    assertTrue(stage.refusal(pod).contains(home + " does not exist"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.volume.local;
 
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
@@ -11,6 +12,7 @@ import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,10 @@ final class LocalVolume {
     if (!provisioner.equals(PROVISIONER)) {
       return Optional.of("storage class \"" + name + "\" has the provisioner " + provisioner + ", not " + PROVISIONER);
     }
+    var enforced = storageClass.parameters().getOrZero(LocalStorage.ENFORCE_SIZE);
+    if (!List.of("", "true", "false").contains(enforced)) {
+      return Optional.of("storage class \"" + name + "\" has enforceSize \"" + enforced + "\"; use true or false");
+    }
     if (spec.volumeMode() == PersistentVolumeMode.BLOCK) {
       return Optional.of("volumes of the class " + name + " are directories, not block devices");
     }
@@ -86,19 +92,20 @@ final class LocalVolume {
     return "pvc-" + claim.uid();
   }
 
-  /**
-   * The volume for a claim.
-   *
-   * @param reclaim the reclaim policy: {@code Delete} or {@code Retain}
-   */
-  static PersistentVolume of(PersistentVolumeClaim claim, String reclaim, String node, Path directory) {
+  /** The volume for a claim. */
+  static PersistentVolume of(PersistentVolumeClaim claim, StorageClass storageClass, String node, Path home) {
+    var reclaim = storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete";
+    boolean sized = LocalStorage.isSized(storageClass);
     var volume = PersistentVolume.empty();
     volume.editMetadata().setName(name(claim)).editAnnotations().put(VolumeAnnotations.PROVISIONED_BY, PROVISIONER);
+    if (sized) {
+      VolumeAnnotations.put(volume, LocalStorage.ENFORCED_SIZE, "true");
+    }
     var spec = volume.editSpec().setStorageClassName(VolumeClaims.storageClass(claim))
         .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
         .setAccessModes(claim.spec().accessModes());
     spec.editCapacity().texts().put("storage", claim.spec().resources().requests().texts().getOrZero("storage"));
-    spec.editLocal().setPath(directory.toString());
+    spec.editLocal().setPath(Homes.data(home, sized).toString());
     var here = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
         .setKey(HOST_NAME).setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
     spec.editNodeAffinity().editRequired().editNodeSelectorTerms().add(here);

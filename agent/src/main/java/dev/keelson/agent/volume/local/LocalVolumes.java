@@ -1,30 +1,31 @@
 package dev.keelson.agent.volume.local;
 
-import dev.keelson.agent.linux.NativeLinux;
-import dev.keelson.agent.volume.files.Mounting;
-import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.client.informer.ObjectListener;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -37,7 +38,10 @@ public final class LocalVolumes implements AutoCloseable {
   /** Deleting a volume with millions of files takes minutes, and other claims must not wait for that. */
   private static final int WORKERS = 4;
 
+  private static final Duration ROOM_PERIOD = Duration.ofSeconds(10);
+
   private final Provisioner provisioner;
+  private final Task roomReport;
   private final WorkQueue<Task> due;
   private final TypedInformer<PersistentVolumeClaim> claims;
   private final TypedInformer<PersistentVolume> volumes;
@@ -48,10 +52,15 @@ public final class LocalVolumes implements AutoCloseable {
 
   private record Task(ObjectType<?> type, ObjectKey key) {}
 
+  /** This node's name, and its cached object. */
+  public record Host(String name, Supplier<Optional<Node>> object) {}
+
   LocalVolumes(ApiClient reader, Provisioner provisioner, InstantSource clock, RandomGenerator random) {
     this.provisioner = provisioner;
     due = new WorkQueue<>(clock, Backoff.USUAL);
     due.add(new Task(StorageClass.TYPE, ObjectKey.of(LocalVolume.CLASS)));
+    roomReport = new Task(Node.TYPE, ObjectKey.of(provisioner.node()));
+    due.add(roomReport);
     claims = follow(reader, PersistentVolumeClaim.TYPE, random);
     volumes = follow(reader, PersistentVolume.TYPE, random);
     workers = Stream.generate(() -> Thread.ofVirtual().name("local-volumes").start(this::work)).limit(WORKERS).toList();
@@ -73,18 +82,17 @@ public final class LocalVolumes implements AutoCloseable {
    *
    * @param reader can read the claims of all namespaces
    * @param node creates volumes with the node's own permissions
-   * @param directory of the volumes' data
    * @param random safe for several threads
    */
-  public static LocalVolumes start(ApiClient reader, ApiClient node, Path directory, String nodeName,
-      EventRecorder events, InstantSource clock, RandomGenerator random) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Permissions.makeDirectory(directory, Permissions.PRIVATE_DIRECTORY);
-    }
-    Permissions.set(directory.toRealPath(), Permissions.PRIVATE_DIRECTORY); // of earlier versions too
-    var mounting = new Mounting(new NativeLinux());
-    return new LocalVolumes(reader,
-        new Provisioner(node, nodeName, directory.toRealPath(), mounting, events), clock, random);
+  public static LocalVolumes start(ApiClient reader, ApiClient node, Homes homes, Host host, EventRecorder events,
+      InstantSource clock, RandomGenerator random) {
+    var room = new NodeRoom(node, host.object(), homes);
+    return new LocalVolumes(reader, new Provisioner(node, reader, host.name(), homes, room, events), clock, random);
+  }
+
+  /** Reports all volumes of the cluster, and their changes, until this is closed. */
+  public void listen(ObjectListener<PersistentVolume> listener) {
+    var _ = volumes.listen(listener);
   }
 
   private void work() {
@@ -97,9 +105,20 @@ public final class LocalVolumes implements AutoCloseable {
     }
   }
 
-  private void run(Task task) {
+  private void reportRoom() throws InterruptedException {
     try {
-      if (task.type().equals(StorageClass.TYPE)) {
+      provisioner.room().publish();
+    } catch (IOException | RuntimeException failed) {
+      LOG.debug("Failed to publish the room for volumes; will retry: {}", failed.toString());
+    }
+    due.addAfter(roomReport, ROOM_PERIOD);
+  }
+
+  private void run(Task task) throws InterruptedException {
+    try {
+      if (task.equals(roomReport)) {
+        reportRoom();
+      } else if (task.type().equals(StorageClass.TYPE)) {
         provisioner.offer();
       } else if (task.type().equals(PersistentVolume.TYPE)) {
         var volume = volumes.lister().get(task.key()).or(() -> Optional.ofNullable(gone.get(task.key())));
@@ -116,9 +135,14 @@ public final class LocalVolumes implements AutoCloseable {
       due.forget(task);
     } catch (IOException | RuntimeException | Error failed) {
       due.addAfterFailure(task);
-      report(task, failed instanceof Refusal ? String.valueOf(failed.getMessage()) : failed.toString());
+      boolean readable = failed instanceof Refusal || failed instanceof ToolFailure
+          || failed.getClass() == IOException.class;
+      report(task, readable ? String.valueOf(failed.getMessage()) : failed.toString());
     } finally {
       due.done(task);
+      if (!task.equals(roomReport)) {
+        due.add(roomReport);
+      }
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.keelson.agent.volume.local;
 
-import dev.keelson.agent.volume.files.Mounting;
-import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -14,20 +13,17 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 
 /**
- * Creates and deletes the volumes of one node. The capacity of a volume is recorded but not enforced, because all
- * volumes share a disk. Repeated requests have no further effect.
+ * Creates and deletes the volumes of one node. Repeated requests have no further effect.
  *
- * @param directory where each volume has a directory that is named like it; a real path
+ * @param reader can list volumes
  */
-record Provisioner(ApiClient client, String node, Path directory, Mounting mounting, EventRecorder events) {
-  /** Containers of any user write there, as in an {@code emptyDir}. */
-  private static final int EVERYBODY = 0777;
-
+record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes, NodeRoom room, EventRecorder events) {
   /** With a status code from here on, the request may have succeeded all the same. */
   private static final int SERVER_ERRORS = 500;
 
@@ -41,7 +37,7 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
   }
 
   /** Makes the volume that a claim waits for. */
-  void make(PersistentVolumeClaim claim) throws IOException {
+  void make(PersistentVolumeClaim claim) throws IOException, InterruptedException {
     if (!LocalVolume.isWanted(claim, node)) {
       return;
     }
@@ -54,24 +50,29 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
     var obstacle = LocalVolume.obstacle(claim, storageClass);
     if (obstacle.isPresent()) {
       events.record(claim, EventType.WARNING, "ProvisioningFailed", obstacle.get());
-    } else if (create(claim, storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete")) {
+    } else if (LocalStorage.isSized(storageClass)
+        ? room.allocate(() -> create(claim, storageClass)) : create(claim, storageClass)) {
       events.record(claim, EventType.NORMAL, "ProvisioningSucceeded",
           "Successfully provisioned volume " + LocalVolume.name(claim));
     }
   }
 
   /** The directory comes first, so that no volume is ever without one. */
-  private boolean create(PersistentVolumeClaim claim, String reclaim) throws IOException {
-    var place = directory.resolve(LocalVolume.name(claim));
-    boolean fresh = !Files.isDirectory(place);
-    if (fresh) {
-      Permissions.makeDirectory(place, EVERYBODY);
+  private boolean create(PersistentVolumeClaim claim, StorageClass storageClass)
+      throws IOException, InterruptedException {
+    var name = LocalVolume.name(claim);
+    var home = homes.home(name);
+    if (reader.list(PersistentVolume.TYPE, Selection.ofFields("metadata.name=" + name)).stream()
+        .anyMatch(volume -> volume.name().equals(name))) {
+      return false; // if its data is missing, an empty directory would let pods start without it
     }
+    boolean fresh = !Files.isDirectory(home);
+    homes.create(home, VolumeClaims.requested(claim).value(), LocalStorage.isSized(storageClass));
     try {
-      return client.createIfAbsent(PersistentVolume.TYPE, "", LocalVolume.of(claim, reclaim, node, place));
+      return client.createIfAbsent(PersistentVolume.TYPE, "", LocalVolume.of(claim, storageClass, node, home));
     } catch (Refusal refused) {
       if (fresh && refused.code() < SERVER_ERRORS) {
-        Files.delete(place); // nothing refers to it, and the claim may be deleted before the next try
+        homes.delete(home); // nothing refers to it, and the claim may be deleted before the next try
       }
       throw refused;
     }
@@ -79,11 +80,13 @@ record Provisioner(ApiClient client, String node, Path directory, Mounting mount
 
   /**
    * Deletes a volume whose claim was deleted. Its data is deleted first, because afterwards nothing would refer to it.
+   * A move or restore must end before, because it may have renamed the data.
    */
-  void delete(PersistentVolume volume) throws IOException {
-    if (PersistentVolumes.nodeToDeleteIt(volume).filter(node::equals).isPresent()) {
+  void delete(PersistentVolume volume) throws IOException, InterruptedException {
+    if (PersistentVolumes.nodeToDeleteIt(volume).filter(node::equals).isPresent()
+        && Transfer.of(volume).map(Transfer::isFinished).orElse(true)) {
       var key = ObjectKey.of(volume);
-      mounting.delete(directory.resolve(key.name()));
+      homes.delete(homes.home(key.name()));
       client.deleteIfThere(PersistentVolume.TYPE, key, Deletion.usual().ifUid(volume.uid()));
     }
   }

@@ -2,15 +2,15 @@ package dev.keelson.agent.volume.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.linux.FakeLinux;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.sample.MemoryApi;
-import dev.keelson.agent.volume.files.Mounting;
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,9 @@ final class LocalVolumesTest {
   void claims_that_fail_unexpectedly_get_events_and_stop_no_other(@TempDir Path directory) throws InterruptedException {
     var reader = new MemoryApi();
     var events = new LinkedBlockingQueue<String>();
-    var provisioner = new Provisioner(new FakeApi(), "n1", directory, new Mounting(new FakeLinux()),
+    var api = new FakeApi();
+    var homes = new Homes(directory);
+    var provisioner = new Provisioner(api, api, "n1", homes, new NodeRoom(api, Optional::empty, homes),
         (about, _, reason, _) -> events.add(ObjectKey.of(about).name() + " " + reason));
     provisioner.offer();
     try (var _ = new LocalVolumes(reader, provisioner, InstantSource.system(), new Random(1))) {

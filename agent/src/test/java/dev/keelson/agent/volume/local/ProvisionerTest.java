@@ -8,20 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.FakeLinux;
 import dev.keelson.agent.pod.environment.FakeApi;
-import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,8 +42,8 @@ final class ProvisionerTest {
 
   private final FakeApi api = new FakeApi();
   private final List<String> events = new ArrayList<>();
-  private Path directory = Path.of("/");
-  private Provisioner provisioner = at(directory);
+  private Path directory;
+  private Provisioner provisioner;
 
   @BeforeEach
   void place(@TempDir Path made) throws IOException {
@@ -49,7 +53,8 @@ final class ProvisionerTest {
   }
 
   private Provisioner at(Path place) {
-    return new Provisioner(api, "n1", place, new Mounting(new FakeLinux()),
+    var homes = new Homes(place, place.resolve("pods"), new FakeLinux());
+    return new Provisioner(api, api, "n1", homes, new NodeRoom(api, Optional::empty, homes),
         (_, _, reason, message) -> events.add(reason + ": " + message));
   }
 
@@ -71,7 +76,7 @@ final class ProvisionerTest {
   }
 
   @Test
-  void a_claim_gets_a_directory_of_the_node_where_its_pod_goes() throws IOException {
+  void a_claim_gets_a_directory_of_the_node_where_its_pod_goes() throws Exception {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     provisioner.make(PersistentVolumeClaim.of(claim));
     provisioner.make(PersistentVolumeClaim.of(claim));
@@ -88,7 +93,7 @@ final class ProvisionerTest {
   }
 
   @Test
-  void claims_of_other_nodes_and_devices_get_nothing() throws IOException {
+  void claims_of_other_nodes_and_devices_get_nothing() throws Exception {
     provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n2", "Filesystem"))));
     assertEquals(List.of(), events);
     provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Block"))));
@@ -97,7 +102,7 @@ final class ProvisionerTest {
   }
 
   @Test
-  void what_its_claim_has_left_is_deleted_with_its_data() throws IOException {
+  void what_its_claim_has_left_is_deleted_with_its_data() throws Exception {
     provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
     var data = directory.resolve("pvc-c1/data");
     Files.writeString(data, "x");
@@ -121,7 +126,7 @@ final class ProvisionerTest {
   }
 
   @Test
-  void the_class_decides_who_provisions_and_not_the_claims_annotations() throws IOException {
+  void the_class_decides_who_provisions_and_not_the_claims_annotations() throws Exception {
     api.with(ResourceTypes.STORAGE_CLASSES,
         "{'metadata': {'name': 'manual'}, 'provisioner': 'kubernetes.io/no-provisioner', 'reclaimPolicy': 'Retain'}");
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
@@ -141,7 +146,7 @@ final class ProvisionerTest {
   }
 
   @Test
-  void a_claim_with_an_attributes_class_is_refused() throws IOException {
+  void a_claim_with_an_attributes_class_is_refused() throws Exception {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").put("volumeAttributesClassName", "gold");
     provisioner.make(PersistentVolumeClaim.of(claim));
@@ -151,12 +156,41 @@ final class ProvisionerTest {
 
   @ParameterizedTest
   @CsvSource({"selector, selector", "dataSource, dataSource", "dataSourceRef, dataSource"})
-  void a_claim_that_an_empty_directory_cannot_satisfy_is_refused(String field, String named) throws IOException {
+  void a_claim_that_an_empty_directory_cannot_satisfy_is_refused(String field, String named) throws Exception {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").putObject(field).put("name", "x");
     provisioner.make(PersistentVolumeClaim.of(claim));
     assertTrue(events.getFirst().startsWith("ProvisioningFailed") && events.getFirst().endsWith(named),
         events::toString);
     assertNothingWasMade();
+  }
+
+  @Test
+  void an_existing_volume_never_gets_a_new_directory() throws Exception {
+    api.with(ResourceTypes.PERSISTENT_VOLUMES, "{'metadata': {'name': 'pvc-c1'}}");
+    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
+    assertFalse(Files.exists(directory.resolve("pvc-c1")));
+  }
+
+  @Test
+  void a_sized_claim_needs_a_valid_parameter_and_room() throws Exception {
+    var claim = PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem")));
+    var sized = "{'metadata': {'name': 'local'}, 'provisioner': 'local.keelson.dev', 'parameters': {'enforceSize': ";
+    api.with(ResourceTypes.STORAGE_CLASSES, sized + "'yes'}}");
+    provisioner.make(claim);
+    assertTrue(events.getFirst().endsWith("use true or false"), events::toString);
+    api.with(ResourceTypes.STORAGE_CLASSES, sized + "'true'}}");
+    provisioner.homes().keepFree(all -> all);
+    assertTrue(assertThrows(IOException.class, () -> provisioner.make(claim)).toString().contains("room for 0 MiB"));
+    assertNothingWasMade();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000000000 v2, 960000000, false", "1000000000 v2, 940000000, true", "1000000000 v2, 1060000000, true",
+      "1000000000 v1, 1000000000, true", "'', 0, true", "x v2, 0, true", "0 v2, 4096, false"})
+  void the_room_is_published_when_it_is_invalid_or_far_off(String annotation, long room, boolean expected) {
+    var node = Node.of(FakeApi.json("{'status': {'nodeInfo': {'kubeletVersion': 'v2'}}}"));
+    VolumeAnnotations.put(node, LocalStorage.ROOM, annotation);
+    assertEquals(expected, NodeRoom.isOutdated(node, room));
   }
 }

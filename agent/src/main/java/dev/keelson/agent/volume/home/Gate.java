@@ -1,0 +1,78 @@
+package dev.keelson.agent.volume.home;
+
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Finds the pods that use a local volume, and delays new ones. A pod uses a volume once it has a link to the data. */
+public final class Gate {
+  private static final String LINKS = "volumes/kubernetes.io~local-volume";
+
+  private final Path pods;
+  private final Path volumes;
+  private final Set<String> blocked = new HashSet<>();
+
+  Gate(Path pods, Path volumes) {
+    this.pods = pods;
+    this.volumes = volumes;
+  }
+
+  /** No pod starts to use the volume until the result is closed. Waits for other holders; not reentrant. */
+  public synchronized Closeable block(String volume) throws InterruptedException {
+    while (!blocked.add(volume)) {
+      wait();
+    }
+    var closed = new AtomicBoolean();
+    return () -> {
+      if (!closed.getAndSet(true)) {
+        release(volume);
+      }
+    };
+  }
+
+  private synchronized void release(String volume) {
+    blocked.remove(volume);
+    notifyAll();
+  }
+
+  /** Those of the given pods that use the volume. */
+  public List<Pod> users(String volume, Collection<Pod> active) {
+    return active.stream().filter(pod -> uses(pods.resolve(pod.uid()), volumes.resolve(volume))).toList();
+  }
+
+  boolean isUsed(Path home) throws IOException {
+    return OwnedFiles.entries(pods).stream().filter(Files::isDirectory).anyMatch(pod -> uses(pod, home));
+  }
+
+  private static boolean uses(Path pod, Path home) {
+    try (var links = Files.newDirectoryStream(pod.resolve(LINKS))) {
+      for (var link : links) {
+        if (Files.readSymbolicLink(link).startsWith(home) || leadsTo(link, home)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (NoSuchFileException | DirectoryIteratorException _) {
+      return false; // it has no claims, or is being removed
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** The volumes may have been moved to another disk since, with a symbolic link in their place. */
+  private static boolean leadsTo(Path link, Path home) throws IOException {
+    return Files.readSymbolicLink(link).toString().contains(home.getFileName().toString())
+        && Files.exists(link) && link.toRealPath().startsWith(home);
+  }
+}

@@ -1,0 +1,236 @@
+package dev.keelson.agent.volume.home;
+
+import dev.keelson.agent.linux.Linux;
+import dev.keelson.agent.linux.NativeLinux;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.volume.files.Mounting;
+import dev.keelson.agent.volume.files.Permissions;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.FileSync;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongUnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates, mounts, expands and deletes the directories of local volumes. A plain home is the volume's data, so nothing
+ * in it is trusted. A sized home has the data in {@code mnt/data}, limited by a project quota or by a disk image, and
+ * its size in a file that is written last. A home can be renamed while it is mounted.
+ */
+public final class Homes {
+  static final String MOUNT = "mnt";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Homes.class);
+  private static final String SIZE = "size";
+  /** Containers of any user write there, as in an {@code emptyDir}. */
+  private static final int EVERYBODY = 0777;
+
+  private final Path directory;
+  private final Mounting mounting;
+  private final Gate gate;
+  private final ProjectQuotas quotas;
+  /** Keeps two volumes from getting the same free space, and an image from being mounted while it is resized. */
+  private final ReentrantLock changing = new ReentrantLock();
+  private volatile LongUnaryOperator reserve = _ -> 0;
+
+  /** For a directory beside that of the pods. */
+  public Homes(Path volumes) {
+    this(volumes, volumes.resolveSibling("pods"), new NativeLinux());
+  }
+
+  /** Creates the directory of the volumes unless it exists. */
+  public Homes(Path volumes, Path pods, Linux linux) {
+    try {
+      directory = (Files.isDirectory(volumes) ? volumes : Files.createDirectories(volumes)).toRealPath();
+      Permissions.set(directory, Permissions.PRIVATE_DIRECTORY);
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot create the directory " + volumes + ": " + failed, failed);
+    }
+    mounting = new Mounting(linux);
+    gate = new Gate(pods, directory);
+    quotas = new ProjectQuotas(directory, linux, Tools.HERE::run);
+  }
+
+  /** A real path. */
+  public Path directory() {
+    return directory;
+  }
+
+  public Gate gate() {
+    return gate;
+  }
+
+  public Path home(String volume) {
+    if (volume.isEmpty() || volume.startsWith(".") || volume.contains("/")) {
+      throw new IllegalArgumentException("\"" + volume + "\" is not the name of a volume");
+    }
+    return directory.resolve(volume);
+  }
+
+  public static Path data(Path home, boolean sized) {
+    return sized ? home.resolve(MOUNT).resolve("data") : home;
+  }
+
+  /** Sets how many bytes volumes must leave free, given the size of the disk. */
+  public void keepFree(LongUnaryOperator bytes) {
+    reserve = bytes;
+  }
+
+  /** The bytes that are free, and neither reserved nor part of a quota. */
+  public long room() throws IOException {
+    var space = mounting.linux().space(directory);
+    return Math.max(0, space.bytesFree() - quotas.unused() - reserve.applyAsLong(space.bytes()));
+  }
+
+  /** Keeps an existing home, and completes one whose creation was interrupted. */
+  public void create(Path home, long bytes, boolean sized) throws IOException, InterruptedException {
+    if (!sized) {
+      if (!Files.isDirectory(home)) {
+        Permissions.makeDirectory(home, EVERYBODY);
+      }
+      return;
+    }
+    changing.lockInterruptibly();
+    try {
+      if (!Files.exists(home.resolve(SIZE))) {
+        createSized(home, LocalStorage.allocation(bytes));
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private void createSized(Path home, long bytes) throws IOException, InterruptedException {
+    var own = Set.of(MOUNT, DiskImage.FILE, ProjectQuotas.FILE, ProjectQuotas.FILE + ".new", SIZE + ".new");
+    if (!OwnedFiles.entries(home).stream().allMatch(entry -> own.contains(entry.getFileName().toString()))) {
+      throw new IOException(home + " already contains other data; move it away");
+    }
+    delete(home);
+    requireRoom(bytes);
+    try {
+      Permissions.makeDirectory(home.resolve(MOUNT), Permissions.PUBLIC_DIRECTORY);
+      if (quotas.areAvailable()) {
+        quotas.create(home, bytes);
+      } else {
+        image(home).create(bytes);
+      }
+      FileSync.sync(Permissions.makeDirectory(data(home, true), EVERYBODY));
+      FileSync.sync(home.resolve(MOUNT));
+      recordSize(home, bytes);
+      FileSync.sync(home.resolveSibling(""));
+    } catch (IOException failed) {
+      delete(home);
+      throw failed;
+    }
+  }
+
+  private void requireRoom(long bytes) throws IOException {
+    long room = room();
+    if (bytes > room) {
+      throw new IOException("the volume needs " + (bytes >> 20) + " MiB more, but " + directory + " has room for "
+          + (room >> 20) + " MiB; free disk space, or use another node");
+    }
+  }
+
+  /** Mounts the home if necessary, and returns the directory of its data. Never creates it. */
+  public Path open(Path home, boolean sized) throws IOException, InterruptedException {
+    if (sized && image(home).exists() && !image(home).isMounted()) {
+      changing.lockInterruptibly();
+      try {
+        image(home).mount();
+      } finally {
+        changing.unlock();
+      }
+    }
+    var data = data(home, sized);
+    if (!Files.isDirectory(data)) {
+      throw new IOException("the volume's directory " + data + " does not exist; wait for its move or restore, or run"
+          + " \"keelson volumes restore\"");
+    }
+    return data;
+  }
+
+  /** As {@link #open}, after finishing an expansion that had to wait for earlier pods. The caller holds the gate. */
+  public Path openForPod(Path home, boolean sized) throws IOException, InterruptedException {
+    if (sized && image(home).exists() && image(home).bytes() > size(home) && !gate.isUsed(home)) {
+      try {
+        grow(home, image(home).bytes());
+      } catch (IOException failed) {
+        LOG.warn("Failed to expand {}; its pod starts with the old size: {}", home, failed.getMessage());
+      }
+    }
+    return open(home, sized);
+  }
+
+  /** Only for a sized home. It never shrinks. Takes the gate. */
+  public void expand(Path home, long bytes) throws IOException, InterruptedException {
+    try (var _ = gate.block(home.getFileName().toString())) {
+      open(home, true);
+      grow(home, LocalStorage.allocation(bytes));
+    }
+  }
+
+  private void grow(Path home, long bytes) throws IOException, InterruptedException {
+    changing.lockInterruptibly();
+    try {
+      if (bytes <= size(home)) {
+        return;
+      }
+      var image = image(home);
+      if (image.exists()) {
+        requireRoom(bytes - image.bytes());
+        image.grow(Math.max(bytes, image.bytes()), gate.isUsed(home));
+        recordSize(home, image.bytes());
+      } else {
+        requireRoom(bytes - size(home));
+        quotas.limit(home, bytes);
+        recordSize(home, bytes);
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  public void unmount(Path home) throws IOException {
+    mounting.clear(home);
+  }
+
+  /** Also releases the loop device or the quota. Does nothing if the home is absent. */
+  public void delete(Path home) throws IOException, InterruptedException {
+    mounting.delete(home);
+    quotas.releaseDeleted();
+  }
+
+  /** Unmounts the images below a directory of volumes, and nothing that an administrator has mounted there. */
+  public static void unmountImages(Path volumes, Linux linux) throws IOException {
+    if (Files.isDirectory(volumes)) {
+      var top = volumes.toRealPath();
+      for (var mount : linux.mounts()) {
+        var target = mount.target();
+        if (target.startsWith(top) && target.endsWith(MOUNT)
+            && Files.isRegularFile(target.resolveSibling(DiskImage.FILE))) {
+          new Mounting(linux).clear(target);
+        }
+      }
+    }
+  }
+
+  private DiskImage image(Path home) {
+    return new DiskImage(home.resolve(DiskImage.FILE), home.resolve(MOUNT), mounting);
+  }
+
+  private static long size(Path home) throws IOException {
+    return Long.parseLong(Files.readString(home.resolve(SIZE)).strip());
+  }
+
+  private static void recordSize(Path home, long bytes) throws IOException {
+    AtomicFile.writePublic(home.resolve(SIZE), bytes + "\n");
+  }
+}

@@ -1,0 +1,71 @@
+package dev.keelson.agent.volume.local;
+
+import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/** Publishes on the Node how much room it has for volumes. Any thread. */
+final class NodeRoom {
+  /** Smaller changes are not worth a write to the store. */
+  private static final int CHANGE_PERCENT_MIN = 5;
+  private static final long CHANGE_BYTES_MIN = 16 << 20;
+
+  private final ApiClient client;
+  private final Supplier<Optional<Node>> cached;
+  private final Homes homes;
+  private final ReentrantLock lock = new ReentrantLock();
+  private boolean allocated;
+
+  /** Creates a sized volume; returns whether it is new. */
+  interface Allocation {
+    boolean run() throws IOException, InterruptedException;
+  }
+
+  NodeRoom(ApiClient client, Supplier<Optional<Node>> cached, Homes homes) {
+    this.client = client;
+    this.cached = cached;
+    this.homes = homes;
+  }
+
+  /** Nothing is published meanwhile: with the space taken and no volume yet, the claim would be rescheduled. */
+  boolean allocate(Allocation allocation) throws IOException, InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      allocated = true;
+      return allocation.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** After an allocation, even a failed one, any change counts. */
+  void publish() throws IOException, InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      var node = cached.get();
+      long room = homes.room();
+      if (node.isPresent() && (allocated || isOutdated(node.get(), room))) {
+        var patch = Node.empty();
+        VolumeAnnotations.put(patch, LocalStorage.ROOM, LocalStorage.roomText(node.get(), room));
+        client.sendPatch(Node.TYPE, ObjectKey.of(node.get()), Patch.merge(patch));
+        allocated = false;
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  static boolean isOutdated(Node node, long room) {
+    long published = LocalStorage.room(node);
+    return !node.annotation(LocalStorage.ROOM).equals(LocalStorage.roomText(node, published))
+        || Math.abs(room - published) >= Math.max(CHANGE_BYTES_MIN, published / 100 * CHANGE_PERCENT_MIN);
+  }
+}

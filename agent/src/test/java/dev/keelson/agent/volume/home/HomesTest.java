@@ -1,0 +1,152 @@
+package dev.keelson.agent.volume.home;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.keelson.agent.linux.FakeLinux;
+import dev.keelson.agent.linux.FileTree;
+import dev.keelson.agent.linux.NativeLinux;
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.pod.environment.FakeApi;
+import dev.keelson.base.file.SearchPath;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+final class HomesTest {
+  private static final int MIB = 1 << 20;
+
+  private Path root;
+  private Homes homes;
+  private Path home;
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws IOException {
+    root = directory.toRealPath();
+    homes = new Homes(root.resolve("volumes"));
+    home = homes.home("pv");
+  }
+
+  @AfterEach
+  void unmount() throws IOException {
+    homes.unmount(root);
+  }
+
+  private Path sized(Path place) throws Exception {
+    assumeTrue(Files.isWritable(Path.of("/dev/loop-control")) && Files.getAttribute(root, "unix:uid").equals(0)
+        && SearchPath.find("mkfs.ext4", System.getenv().getOrDefault("PATH", "")).isPresent());
+    homes.create(place, 1, true);
+    return homes.open(place, true);
+  }
+
+  private Path link(String uid, Path data) throws IOException {
+    return Files.createSymbolicLink(Files.createDirectories(
+        root.resolve("pods/" + uid + "/volumes/kubernetes.io~local-volume")).resolve("v"), data);
+  }
+
+  @Test
+  void a_sized_volume_is_full_at_its_size_until_it_is_expanded() throws Exception {
+    var data = sized(home);
+    assertEquals(List.of(), OwnedFiles.entries(data));
+    assertTrue(FileTree.footprint(home).bytes() >= 16 * MIB);
+    Files.writeString(data.resolve("kept"), "x");
+    assertThrows(IOException.class, () -> Files.write(data.resolve("large"), new byte[17 * MIB]));
+    homes.expand(home, 32L * MIB);
+    homes.expand(home, 20L * MIB);
+    Files.write(data.resolve("large"), new byte[17 * MIB]);
+    assertEquals("x", Files.readString(data.resolve("kept")));
+    homes.keepFree(all -> all);
+    assertThrows(IOException.class, () -> homes.expand(home, 64L * MIB));
+    assertEquals(32L * MIB, Files.size(home.resolve("image")));
+    homes.delete(home);
+    assertFalse(Files.exists(home));
+  }
+
+  @Test
+  void a_volume_in_use_has_grown_by_the_time_of_its_next_pod() throws Exception {
+    var link = link("u1", sized(home));
+    try {
+      homes.expand(home, 64L * MIB);
+    } catch (IOException unprivileged) {
+      assertTrue(unprivileged.toString().endsWith("delete the claim's pods to finish"), unprivileged::toString);
+    }
+    Files.delete(link);
+    assertTrue(Files.getFileStore(homes.openForPod(home, true)).getTotalSpace() > 48 * MIB);
+  }
+
+  @Test
+  void data_survives_a_rename_a_reboot_and_a_repeated_creation() throws Exception {
+    var incoming = homes.directory().resolve(".incoming/pv.1");
+    Files.writeString(Files.createDirectories(incoming).resolve("image"), "left by a killed agent");
+    Files.writeString(sized(incoming).resolve("kept"), "x");
+    Files.move(incoming, home);
+    Homes.unmountImages(homes.directory(), new NativeLinux());
+    assertFalse(Files.exists(Homes.data(home, true)));
+    assertEquals("x", Files.readString(sized(home).resolve("kept")));
+  }
+
+  @Test
+  void missing_data_is_not_created_and_other_data_is_not_replaced() throws Exception {
+    assertThrows(IOException.class, () -> homes.open(home, false));
+    assertThrows(IllegalArgumentException.class, () -> homes.home(".."));
+    homes.create(home, 1, false);
+    var file = Files.createFile(home.resolve("kept"));
+    assertThrows(IOException.class, () -> homes.create(home, 1, true));
+    assertTrue(Files.exists(file));
+  }
+
+  @Test
+  void a_quota_counts_until_its_home_is_deleted_and_cannot_be_forged() throws Exception {
+    var commands = new ArrayList<String>();
+    var top = homes.directory();
+    var quotas = new ProjectQuotas(top, new FakeLinux(), words -> commands.add(String.join(" ", words)));
+    Files.createDirectories(home.resolve("mnt"));
+    quotas.create(home, MIB);
+    var id = Files.readString(home.resolve("project"));
+    Files.writeString(Files.createDirectories(top.resolve("plain/mnt")).resolveSibling("project"), id);
+    quotas.releaseDeleted();
+    quotas.limit(home, 2L * MIB);
+    assertTrue(quotas.unused() > 0);
+    Files.delete(home.resolve("project"));
+    assertEquals(0, quotas.unused());
+    quotas.releaseDeleted();
+    var set = "setquota -P " + id;
+    assertEquals(List.of("chattr -p " + id + " +P " + home + "/mnt", set + " 0 1024 0 128 " + top,
+        set + " 0 2048 0 256 " + top, set + " 0 0 0 0 " + top), commands);
+  }
+
+  @Test
+  void the_users_of_a_volume_are_the_pods_with_a_link_to_it() throws IOException {
+    link("u1", Homes.data(home, true));
+    link("u2", homes.home("pv2"));
+    var pods = Stream.of("u1", "u2", "u3").map(uid -> Pod.of(FakeApi.json("{'metadata': {'uid': '" + uid + "'}}")));
+    assertEquals(List.of("u1"), homes.gate().users("pv", pods.toList()).stream().map(Pod::uid).toList());
+  }
+
+  @Test
+  @Timeout(60)
+  void the_gate_delays_only_users_of_the_same_volume() throws Exception {
+    var second = new FutureTask<>(() -> homes.gate().block("pv"));
+    try (var _ = homes.gate().block("pv"); var _ = homes.gate().block("other")) {
+      var thread = Thread.ofPlatform().start(second);
+      while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+        Thread.onSpinWait();
+      }
+      assertFalse(second.isDone());
+    }
+    second.get().close();
+  }
+}
