@@ -117,4 +117,14 @@ final class InformedCluster implements ClusterObjects {
   public VolumeTopology capacityFor(String namespace, String claim) {
     return volumes.capacityFor(new ObjectKey(namespace, claim));
   }
+
+  @Override
+  public long roomNeeded(String namespace, String claim) {
+    return volumes.roomNeeded(new ObjectKey(namespace, claim));
+  }
+
+  @Override
+  public long room(String node) {
+    return volumes.room(node);
+  }
 }

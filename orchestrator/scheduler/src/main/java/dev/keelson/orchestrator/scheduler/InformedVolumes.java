@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
@@ -18,6 +19,8 @@ import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.VolumeMatch;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +35,7 @@ final class InformedVolumes {
   private final Lister<PersistentVolumeClaim> claims;
   private final Lister<PersistentVolume> volumes;
   private final Lister<StorageClass> classes;
+  private final Lister<Node> nodes;
   private final Lister<CSINode> csiNodes;
   private final Lister<CSIDriver> drivers;
   private final Lister<CSIStorageCapacity> capacities;
@@ -44,6 +48,7 @@ final class InformedVolumes {
     claims = informers.of(PersistentVolumeClaim.TYPE);
     volumes = informers.of(PersistentVolume.TYPE);
     classes = informers.of(StorageClass.TYPE);
+    nodes = informers.of(Node.TYPE);
     csiNodes = informers.of(CSINode.TYPE);
     drivers = informers.of(CSIDriver.TYPE);
     capacities = informers.of(CSIStorageCapacity.TYPE);
@@ -80,7 +85,8 @@ final class InformedVolumes {
     return switch (claim.status().phase()) {
       case LOST -> new Claim.Lost(volumeName);
       case BOUND -> volumeObject(volumeName)
-          .<Claim>map(volume -> new Claim.Bound(VolumeReader.read(volume))).orElse(new Claim.Lost(volumeName));
+          .<Claim>map(volume -> Transfer.holds(volume) ? new Claim.Held() : new Claim.Bound(VolumeReader.read(volume)))
+          .orElse(new Claim.Lost(volumeName));
       default -> classes.get(ObjectKey.of(VolumeClaims.storageClass(claim)))
           .filter(each -> each.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)
           .filter(_ -> volumeName.isEmpty())
@@ -135,5 +141,16 @@ final class InformedVolumes {
             .flatMap(storageClass -> drivers.get(ObjectKey.of(storageClass.provisioner())))
             .filter(driver -> driver.spec().storageCapacity().orElse(false)).isPresent())
         .map(claim -> VolumeReader.capacity(claim, capacities.all())).orElse(VolumeTopology.EVERYWHERE);
+  }
+
+  /** Once a node is selected, its room may already exclude the claim. The binder deselects a node that is full. */
+  long roomNeeded(ObjectKey key) {
+    return claims.get(key).filter(claim -> VolumeClaims.selectedNode(claim).isEmpty()
+            && classes.get(ObjectKey.of(VolumeClaims.storageClass(claim))).filter(LocalStorage::isSized).isPresent())
+        .map(claim -> LocalStorage.allocation(VolumeClaims.requested(claim).value())).orElse(0L);
+  }
+
+  long room(String node) {
+    return nodes.get(ObjectKey.of(node)).map(LocalStorage::room).orElse(0L);
   }
 }

@@ -26,6 +26,7 @@ import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -84,6 +85,11 @@ public final class LiveScheduler implements AutoCloseable {
   private void listen(Informers informers) {
     informers.listen(Pod.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Pod::new));
     informers.listen(Node.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Node::new));
+    informers.listen(Node.TYPE, (before, after) -> {
+      if (after.map(LocalStorage::room).orElse(0L) > before.map(LocalStorage::room).orElse(0L)) {
+        inbox.put(new Inbox.Item.Volumes());
+      }
+    });
     for (var type : VOLUME_TYPES) {
       informers.listen(type, (_, _) -> inbox.put(new Inbox.Item.Volumes()));
     }

@@ -151,7 +151,7 @@ final class VolumeBinder {
       case Claim.Lost _ -> volumes.claimObject(key)
           .filter(object -> object.status().phase() == PersistentVolumeClaimPhase.LOST)
           .map(_ -> name + " has lost its volume");
-      case Claim.Bound _, Claim.Unbound _ -> Optional.empty();
+      case Claim.Bound _, Claim.Unbound _, Claim.Held _ -> Optional.empty();
     };
   }
 

@@ -55,6 +55,8 @@ final class Claims {
       case Claim.Deleting _ -> Stream.of(Remedy.of("Create the claim " + name + " again once it is deleted.", target));
       case Claim.Lost _ -> Stream.of(Remedy.of("Restore the volume of the claim " + name + ", or replace the claim.",
           target));
+      case Claim.Held _ -> Stream.of(Remedy.of("Wait until the claim " + name + " is moved or restored; \"keelson"
+          + " volumes\" shows the progress.", target));
       case Claim.Unbound _ -> Stream.of(Remedy.of("Create a PersistentVolume that fits the claim " + name
           + ", or use a StorageClass that can provision one. The claim's events give the cause.", target));
       case Claim.Waiting _, Claim.Bound _ -> Stream.empty();

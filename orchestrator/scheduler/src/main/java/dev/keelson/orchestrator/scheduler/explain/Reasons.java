@@ -111,7 +111,7 @@ final class Reasons {
       case VolumeRestrictions _ -> obstacle("volume in use by another pod", reason,
           "Stop the pod that uses the volume, or give this pod its own.", claims);
       case VolumeBinding _ when reason.equals(VolumeBinding.NO_CAPACITY) -> obstacle("not enough free storage", reason,
-          "Request less storage, free some, or check that the driver publishes its CSIStorageCapacities.", claims);
+          "Request less storage, free some, or check that a CSI driver publishes its CSIStorageCapacities.", claims);
       case VolumeBinding _ when reason.contains("to bind") -> obstacle("no volume available", reason,
           "Create a PersistentVolume that fits the claim, or use a StorageClass that can provision one.", claims);
       default -> obstacle("volume not reachable", reason,

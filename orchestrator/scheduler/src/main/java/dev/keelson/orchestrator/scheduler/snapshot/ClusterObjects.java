@@ -34,6 +34,12 @@ public interface ClusterObjects {
   /** Where the driver of an unbound claim has room for its volume; everywhere if it does not publish its capacity. */
   VolumeTopology capacityFor(String namespace, String claim);
 
+  /** The bytes that a node must have for an unbound claim: none unless it is local and its size is enforced. */
+  long roomNeeded(String namespace, String claim);
+
+  /** The bytes that a node has for all such claims together. */
+  long room(String node);
+
   /** Empty for a cluster without dynamic resource allocation. */
   Optional<DeviceObjects> devices();
 
@@ -45,6 +51,9 @@ public interface ClusterObjects {
 
     /** The volume it was bound to is gone. */
     record Lost(String volume) implements Claim {}
+
+    /** Its volume is being moved or restored, and must not be used meanwhile. */
+    record Held() implements Claim {}
 
     /** Not bound, and binding does not wait for the pod. */
     record Unbound() implements Claim {}

@@ -52,4 +52,14 @@ public class PodsOnly implements ClusterObjects {
   public VolumeTopology capacityFor(String namespace, String claim) {
     return VolumeTopology.EVERYWHERE;
   }
+
+  @Override
+  public long roomNeeded(String namespace, String claim) {
+    return 0;
+  }
+
+  @Override
+  public long room(String node) {
+    return 0;
+  }
 }

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.plugin.FilterFailure;
 import dev.keelson.orchestrator.scheduler.plugin.Preparation;
+import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand.VolumeClaim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
@@ -55,13 +56,19 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
     if (reaches.isEmpty() && waiting.isEmpty()) {
       return new Preparation.Content();
     }
-    var capacities = new HashMap<String, VolumeTopology>();
-    waiting.keySet().forEach(name -> capacities.put(name, snapshot.cluster().capacityFor(pod.id().namespace(), name)));
-    return new Preparation.Ask(node -> objection(node.facts(), reaches, waiting, capacities));
+    var cluster = snapshot.cluster();
+    var namespace = pod.id().namespace();
+    var needs = new HashMap<String, Need>();
+    waiting.keySet().forEach(name ->
+        needs.put(name, new Need(cluster.capacityFor(namespace, name), cluster.roomNeeded(namespace, name))));
+    return new Preparation.Ask(node -> objection(node.facts(), reaches, waiting, needs, cluster));
   }
 
+  /** Of a new volume: where its driver has capacity, and the bytes that it takes of the node's own room. */
+  private record Need(VolumeTopology capacity, long bytes) {}
+
   private static Optional<FilterFailure> objection(NodeFacts node, List<VolumeTopology> reaches,
-      Map<String, Claim.Waiting> waiting, Map<String, VolumeTopology> capacities) {
+      Map<String, Claim.Waiting> waiting, Map<String, Need> needs, ClusterObjects cluster) {
     if (!reaches.stream().allMatch(reach -> reach.includes(node))) {
       return OUT_OF_REACH;
     }
@@ -72,8 +79,10 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
     if (choice.isEmpty()) {
       return NO_VOLUME;
     }
-    return choice.get().made().stream().map(capacities::get).allMatch(room -> room.includes(node))
-        ? Optional.empty() : FULL;
+    var made = choice.get().made().stream().map(needs::get).toList();
+    long bytes = made.stream().mapToLong(Need::bytes).sum();
+    return made.stream().allMatch(need -> need.capacity().includes(node))
+        && (bytes == 0 || bytes <= cluster.room(node.name())) ? Optional.empty() : FULL;
   }
 
   private static Optional<String> refusal(VolumeClaim wanted, Claim claim) {
@@ -84,6 +93,7 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
       case Claim.Deleting _ -> Optional.of(name + " is being deleted");
       case Claim.Lost(var volume) ->
           Optional.of(name + " bound to non-existent persistentvolume \"" + volume + "\"");
+      case Claim.Held _ -> Optional.of(name + " is being moved or restored");
       case Claim.Unbound _ -> Optional.of("pod has unbound immediate PersistentVolumeClaims");
       case Claim.Waiting _, Claim.Bound _ -> Optional.empty();
     };

@@ -4,6 +4,7 @@ import static dev.keelson.orchestrator.scheduler.Given.node;
 import static dev.keelson.orchestrator.scheduler.Given.outcome;
 import static dev.keelson.orchestrator.scheduler.Given.pod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.scheduler.Given;
 import dev.keelson.orchestrator.scheduler.place.Placement;
@@ -47,6 +48,16 @@ final class VolumePluginsTest {
     @Override
     public VolumeTopology capacityFor(String namespace, String claim) {
       return claim.equals("huge") ? on("b") : VolumeTopology.EVERYWHERE;
+    }
+
+    @Override
+    public long roomNeeded(String namespace, String claim) {
+      return claim.startsWith("sized") ? 10 : 0;
+    }
+
+    @Override
+    public long room(String node) {
+      return node.equals("b") ? 20 : 19;
     }
 
     @Override
@@ -229,5 +240,21 @@ final class VolumePluginsTest {
     assertEquals("anywhere", outcome(user("p", "c"), cluster(claims, node("anywhere", ""))));
     assertEquals(NONE + "node(s) had no available volume zone.",
         outcome(user("p", "c"), cluster(claims, node("there", "labels=" + zone + ": c"))));
+  }
+
+  @Test
+  void the_sized_claims_of_a_pod_must_fit_on_its_node_together() {
+    var claim = waiting(10, VolumeTopology.EVERYWHERE, "");
+    var claims = Map.of("sized1", claim, "sized2", claim);
+    var both = user("p", "sized1", "sized2");
+    assertEquals("a", outcome(user("p", "sized1"), cluster(claims, node("a", ""))));
+    assertEquals(NONE + VolumeBinding.NO_CAPACITY + ".", outcome(both, cluster(claims, node("a", ""))));
+    assertEquals("b", outcome(both, cluster(claims, node("a", ""), node("b", ""))));
+  }
+
+  @Test
+  void a_pod_waits_while_its_volume_is_moved() {
+    var outcome = outcome(user("p", "c"), cluster(Map.of("c", new Claim.Held()), node("a", "")));
+    assertTrue(outcome.contains("persistentvolumeclaim \"c\" is being moved or restored"), outcome);
   }
 }
