@@ -23,6 +23,7 @@ import dev.keelson.orchestrator.volume.AzureVolumes;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class BinderController implements Controller {
   private final Lister<StorageClass> classes;
   private final BindingWriter bindingWriter;
   private final DeletedNodes deletedNodes;
+  private final FullNodes fullNodes;
 
   public BinderController(ControllerContext context) {
     client = context.client();
@@ -50,6 +52,7 @@ public final class BinderController implements Controller {
     classes = context.informers().of(StorageClass.TYPE);
     bindingWriter = new BindingWriter(client);
     deletedNodes = new DeletedNodes(client, context.informers().of(Node.TYPE), events);
+    fullNodes = new FullNodes(client, context.informers().of(Node.TYPE), classes, events);
   }
 
   @Override
@@ -67,7 +70,7 @@ public final class BinderController implements Controller {
         PersistentVolumes.isFree(volume) ? unbound() : Stream.of(claimKey(volume))));
     sources.on(StorageClass.TYPE, _ -> unbound());
     sources.on(Node.TYPE, (before, after) -> {
-      if (after.isEmpty()) {
+      if (after.isEmpty() || LocalStorage.room(after.get()) < before.map(LocalStorage::room).orElse(0L)) {
         before.map(Node::name).ifPresent(node -> waitingFor(node).forEach(sources::wake));
       }
     });
@@ -172,7 +175,7 @@ public final class BinderController implements Controller {
   }
 
   private void ask(PersistentVolumeClaim claim, String provisioner) {
-    if (deletedNodes.reschedule(claim, provisioner)) {
+    if (deletedNodes.reschedule(claim, provisioner) || fullNodes.reschedule(claim)) {
       return;
     }
     var asked = claim.copy();
