@@ -1,15 +1,19 @@
 package dev.keelson.setup.status;
 
 import dev.keelson.agent.node.StoredRegistration;
+import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.Health;
 import dev.keelson.orchestrator.operations.status.MemberFindings;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.operations.status.Topic;
+import dev.keelson.orchestrator.operations.status.VolumeFindings;
+import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +67,7 @@ final class ClusterCheck {
         FailoverFindings.addEvents(report, servers.start(view.url(), () -> client.read(NODE_WARNINGS))
             .thenApply(list -> list.path("items").valueStream().map(Event::of).toList())
             .exceptionally(_ -> List.of()).join());
+        addVolumes(report, servers, view.url());
       }
       Topic.all().forEach(topic -> topic.check(report, view));
     }, () -> unanswered(report, answer.failures(), remedy));
@@ -70,6 +75,18 @@ final class ClusterCheck {
     Kubeconfig.read(kubeconfig).filter(config -> servers.urls().contains(config.server())).ifPresent(config ->
         report.certificate("this client", kubeconfig.getFileName().toString(),
             config.identity().certificate().getNotAfter().toInstant()));
+  }
+
+  /** The verdict does not depend on them, and a user who may see the status need not be allowed to list them. */
+  private static void addVolumes(Report report, Servers servers, String url) {
+    var client = servers.client(url);
+    var volumes = servers.start(url, () -> client.list(PersistentVolume.TYPE, Selection.ALL));
+    var catalog = servers.start(url, () -> new Catalog(client).all());
+    try {
+      VolumeFindings.add(report, volumes.join(), catalog.join());
+    } catch (CompletionException failed) {
+      report.document().put("volumesError", Servers.failure(failed));
+    }
   }
 
   static void unanswered(Report report, List<String> failures, String remedy) {

@@ -43,7 +43,7 @@ final class BackupFindings implements Topic {
         : Optional.of(last.orElse("none yet") + "; " + schedule.orElse("none is scheduled"));
   }
 
-  private static String time(long seconds) {
+  static String time(long seconds) {
     var time = Duration.ofSeconds(seconds);
     if (time.toHours() >= 2) {
       return time.toDays() >= 2 ? time.toDays() + " days" : time.toHours() + " h";

@@ -12,6 +12,7 @@ public interface Topic {
         new FailoverFindings(),
         new RepairFindings(),
         new BackupFindings(),
+        new VolumeFindings(),
         new VersionFindings(),
         new ManifestFindings());
   }

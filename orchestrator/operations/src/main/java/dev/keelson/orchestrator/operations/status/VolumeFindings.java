@@ -1,0 +1,78 @@
+package dev.keelson.orchestrator.operations.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The local volumes, and the age of their backups. Backups are optional, so a volume without one is no problem. */
+public final class VolumeFindings implements Topic {
+  private static final int LINES_MAX = 5;
+
+  /** Adds the volumes that have a claim. */
+  public static void add(Report report, List<PersistentVolume> volumes, List<BackupRecord> catalog) {
+    var times = new HashMap<String, Instant>();
+    catalog.forEach(backups -> newest(backups).ifPresent(time -> times.put(backups.volume(), time)));
+    for (var volume : volumes) {
+      var node = LocalStorage.node(volume);
+      if (node.isPresent() && volume.status().phase() == PersistentVolumePhase.BOUND) {
+        var claim = volume.spec().claimRef();
+        var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())
+            .put("node", node.get());
+        var time = times.get(volume.name());
+        if (time != null) {
+          entry.put("lastBackup", time.toString())
+              .put("ageSeconds", Math.max(0, Duration.between(time, report.now()).toSeconds()));
+        }
+      }
+    }
+  }
+
+  private static Optional<Instant> newest(BackupRecord backups) {
+    try {
+      return backups.copies().stream().findFirst().map(copy -> Instant.parse(copy.time()));
+    } catch (DateTimeException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void check(Report report, ServerView view) {
+    // Members report a backup that lacks a chosen volume as failed, which BackupFindings shows.
+  }
+
+  @Override
+  public String label() {
+    return "Volumes";
+  }
+
+  /** Those without a backup come first, and then the oldest. */
+  @Override
+  public Optional<String> summary(JsonNode report) {
+    if (report.has("volumesError")) {
+      return Optional.of("unknown: " + report.path("volumesError").asText());
+    }
+    var volumes = report.path("volumes").valueStream()
+        .sorted(Comparator.comparingLong((JsonNode volume) -> -volume.path("ageSeconds").asLong(Long.MAX_VALUE))
+            .thenComparing(volume -> volume.path("claim").asText())).toList();
+    int more = volumes.size() - LINES_MAX;
+    return volumes.isEmpty() ? Optional.empty() : Optional.of(
+        volumes.stream().filter(volume -> volume.has("ageSeconds")).count() + " of " + volumes.size() + " have a backup"
+            + volumes.stream().limit(LINES_MAX).map(VolumeFindings::line).collect(Collectors.joining())
+            + (more > 0 ? "\n  ... and " + more + " more; \"keelson volumes\" lists all" : ""));
+  }
+
+  private static String line(JsonNode volume) {
+    return "\n  " + volume.path("claim").asText() + ": " + (volume.has("ageSeconds")
+        ? "backed up " + BackupFindings.time(volume.path("ageSeconds").asLong()) + " ago" : "no backup");
+  }
+}

@@ -1,0 +1,47 @@
+package dev.keelson.orchestrator.operations.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Copy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class VolumeFindingsTest {
+  private static PersistentVolume volume(String name, String provisioner, String phase) {
+    return PersistentVolume.of(Yaml.object("""
+        metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: %s}}
+        spec:
+          claimRef: {namespace: ns, name: %s}
+          nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{values: [n1]}]}]}}
+        status: {phase: %s}
+        """.formatted(name, provisioner, name, phase)));
+  }
+
+  private static BackupRecord backups(String volume, String... times) {
+    return new BackupRecord(volume, "ns", volume, "local", List.of(), false,
+        Stream.of(times).map(time -> new Copy("s", time, "/b", "s1", "n1", 1, false)).toList());
+  }
+
+  @Test
+  void volumes_without_a_backup_come_first_and_then_the_oldest() {
+    var report = new Report(Instant.parse("2027-01-01T12:00:00Z"));
+    assertEquals(Optional.empty(), new VolumeFindings().summary(report.document()));
+    var local = VolumeAnnotations.LOCAL_PROVISIONER;
+    VolumeFindings.add(report, List.of(volume("a", local, "Bound"), volume("b", local, "Bound"),
+            volume("c", local, "Bound"), volume("d", local, "Released"), volume("e", "example.com", "Bound")),
+        List.of(backups("a", "2027-01-01T11:59:55Z", "2027-01-01T01:00:00Z"), backups("b", "2027-01-01T09:00:00Z")));
+    assertEquals(Optional.of("""
+        2 of 3 have a backup
+          ns/c: no backup
+          ns/b: backed up 3 h ago
+          ns/a: backed up 5 s ago"""), new VolumeFindings().summary(report.document()));
+    assertEquals(Health.HEALTHY, report.health());
+  }
+}
