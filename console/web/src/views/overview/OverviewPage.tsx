@@ -8,6 +8,7 @@ import {useNodes} from './nodes';
 import {NodesCard} from './NodesCard';
 import {RecentChanges} from './RecentChanges';
 import {Verdict} from './Verdict';
+import {VolumesCard} from './VolumesCard';
 import {useWorkloads} from './workloads';
 import {WorkloadsCard} from './WorkloadsCard';
 
@@ -27,6 +28,7 @@ export default function OverviewPage(): JSX.Element {
         <RecentChanges namespace={namespace} />
         {workloads.data !== null && workloads.data?.length !== 0
           && <WorkloadsCard workloads={{...workloads, data: workloads.data}} namespace={namespace} />}
+        <VolumesCard namespace={namespace} />
       </div>
     </div>
   </Page>;
