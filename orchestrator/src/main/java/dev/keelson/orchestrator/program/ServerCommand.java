@@ -11,6 +11,7 @@ import dev.keelson.base.HostName;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.join.JoinTicket;
@@ -25,6 +26,9 @@ import dev.keelson.orchestrator.operations.shared.SharedSettings;
 import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
+import dev.keelson.orchestrator.operations.volume.OwnApi;
+import dev.keelson.orchestrator.operations.volume.SizedClaims;
+import dev.keelson.orchestrator.operations.volume.TransferDriver;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
 import dev.keelson.orchestrator.program.controllers.ControllerKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster;
@@ -216,6 +220,7 @@ public final class ServerCommand implements Callable<Integer> {
           .addTo(server, flags.advertisedUrl(), started.join(), closing);
       start.finish(started.join(), server, keys, closing);
       backupsOf(settings, certDir).start(started.join().member(), server, closing);
+      manageVolumes(certDir, started.join().member(), server, closing);
       closing.add(watchManifests(settings, started.join().member(), server));
       if (virtual.isPresent()) {
         closing.add(virtual.get().share(server, servers));
@@ -229,6 +234,13 @@ public final class ServerCommand implements Callable<Integer> {
       flags.setReservesDnsAddress(controllerFlags.hasDns());
       return started.join().encryption().store();
     });
+  }
+
+  private void manageVolumes(Path certDir, RunningMember member, ApiServer server, Closer closing) {
+    var kubeconfig = flags.kubeconfig == null ? certDir.resolve("admin.conf") : flags.kubeconfig;
+    var client = new RestClient(closing.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
+    closing.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
+    closing.add(SizedClaims.start(client, member.members()::leads));
   }
 
   private static ManifestWatcher watchManifests(Settings settings, RunningMember member, ApiServer server) {
