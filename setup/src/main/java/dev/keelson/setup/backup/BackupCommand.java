@@ -36,11 +36,16 @@ public final class BackupCommand implements Callable<Integer> {
   @Spec
   private @Nullable CommandSpec spec;
 
-  /** For the subcommands that exclude each other. */
-  static final class Waiting {
+  /** For the subcommands that change backups, and so exclude each other. */
+  static final class Changing {
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
         description = "How long to wait for a backup that is already running (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
+
+    @Option(names = "--kubeconfig", paramLabel = "FILE",
+        description = "The kubeconfig of the server's administrator (default: as configured, or else"
+            + " CERT-DIR/admin.conf).")
+    private @Nullable Path kubeconfig;
   }
 
   @Override
@@ -51,21 +56,28 @@ public final class BackupCommand implements Callable<Integer> {
   @Command(name = "save", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
       description = "Saves a backup and reads it back. Without FILE, it also uploads it and deletes old ones, as for a"
           + " scheduled backup.")
-  void save(@Mixin ServerOptions options, @Mixin Waiting waiting,
+  void save(@Mixin ServerOptions options, @Mixin Changing changing,
       @Option(names = "--before-upgrade", description = "Label the backup as taken before an upgrade, and do nothing"
           + " on a machine that is not a server.") boolean beforeUpgrade,
+      @Option(names = "--no-volumes", description = "Skip the volumes that the server's settings choose, as"
+          + " --before-upgrade does. The backup then does not count for the schedule.") boolean noVolumes,
       @Parameters(paramLabel = "FILE", arity = "0..1", description = "A new file, a directory or an s3:// URL. Such a"
           + " backup is never deleted automatically.") @Nullable String file) throws IOException, InterruptedException {
     if (file != null && (options.givenTargets().namesTarget() || beforeUpgrade)) {
       throw new ParameterException(command(),
           "FILE cannot be combined with --backup-dir, --backup-keep, --backup-s3-url or --before-upgrade");
     }
-    var saving = saving(options);
+    boolean withVolumes = !noVolumes && !beforeUpgrade;
+    if (options.givenTargets().namesVolumes() && (!withVolumes || options.server().targets().volumes().isEmpty())) {
+      throw new ParameterException(command(), withVolumes ? "no volumes are chosen: add --backup-volumes"
+          : "the flags for volumes cannot be combined with --no-volumes or --before-upgrade");
+    }
+    var saving = saving(options, changing, withVolumes);
     if (file != null) {
-      saving.saveAs(file, waiting.timeout);
+      saving.saveAs(file, changing.timeout);
     } else if (!beforeUpgrade || saving.hasServer()) {
       boolean asConfigured = !options.givenTargets().isGiven() && !options.givesPassphrase();
-      saving.save(beforeUpgrade ? "upgrade" : "manual", asConfigured, waiting.timeout);
+      saving.save(beforeUpgrade ? "upgrade" : "manual", asConfigured, changing.timeout);
     }
   }
 
@@ -94,13 +106,13 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Command(name = "prune", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
       description = "Deletes this server's oldest backups, down to --backup-keep. An intact one always stays.")
-  void prune(@Mixin ServerOptions options, @Mixin Waiting waiting) throws IOException, InterruptedException {
-    saving(options).prune(waiting.timeout);
+  void prune(@Mixin ServerOptions options, @Mixin Changing changing) throws IOException, InterruptedException {
+    saving(options, changing, true).prune(changing.timeout);
   }
 
-  private Saving saving(ServerOptions options) {
+  private Saving saving(ServerOptions options, Changing changing, boolean withVolumes) {
     Logs.start("off", List.of(), false); // the store and the API client log
-    return new Saving(options.server(), this::print);
+    return new Saving(options.server(changing.kubeconfig), withVolumes, this::print);
   }
 
   private void print(String line) {

@@ -26,7 +26,7 @@ record Inspecting(ServerOptions.Server server, Consumer<String> out) {
   /** Not /tmp, which is often in memory. */
   static final Path DOWNLOADS = Path.of(System.getenv().getOrDefault("TMPDIR", "/var/tmp"));
 
-  private static final String ROW = "%-20s  %-12s  %-8s  %9s  %10s  %-9s  %-12s  %s";
+  private static final String ROW = "%-20s  %-12s  %-8s  %9s  %10s  %-10s  %-12s  %s";
 
   /** @param manifest empty if the file is damaged */
   private record Found(BackupTarget.Entry file, Optional<Manifest> manifest) {}

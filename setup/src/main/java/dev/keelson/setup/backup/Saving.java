@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.operations.backup.BackupState;
 import dev.keelson.orchestrator.operations.backup.DiskSpace;
 import dev.keelson.orchestrator.operations.backup.Saver;
+import dev.keelson.orchestrator.operations.backup.volume.ClusterVolumes;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.witness.ServerDirectory;
 import dev.keelson.orchestrator.status.Refusal;
@@ -30,11 +31,12 @@ final class Saving {
   private final Path data;
   private final Saver saver;
 
-  Saving(ServerOptions.Server server, Consumer<String> out) {
+  Saving(ServerOptions.Server server, boolean withVolumes, Consumer<String> out) {
     this.server = server;
     this.out = out;
     this.data = server.files().dataDirectory();
-    this.saver = new Saver(server.files(), this::copy, new DiskSpace(data), SystemTime.CLOCK, out);
+    var ofStore = new Saver(server.files(), this::copy, new DiskSpace(data), SystemTime.CLOCK, out);
+    this.saver = withVolumes ? ofStore.with(new ClusterVolumes(server.kubeconfig(), SystemTime.CLOCK, out)) : ofStore;
   }
 
   boolean hasServer() {
@@ -52,7 +54,7 @@ final class Saving {
   void saveAs(String location, Duration timeout) throws IOException, InterruptedException {
     try (var _ = lock(timeout)) {
       catchUp();
-      report(saver.saveAs(location, server.targets().s3()));
+      report(saver.saveAs(location, server.targets()));
     }
   }
 

@@ -52,6 +52,10 @@ final class ServerOptions {
   }
 
   Server server() {
+    return server(null);
+  }
+
+  Server server(@Nullable Path kubeconfig) {
     var layout = MachineLayout.SYSTEM;
     var file = Optional.ofNullable(config)
         .or(() -> Optional.of(layout.config()).filter(usual -> dataDirectory == null && !Files.notExists(usual)));
@@ -62,7 +66,7 @@ final class ServerOptions {
     var keys = path(certDir, settings, "cert-dir").orElse(data.resolve("pki"));
     return new Server(new ServerFiles(data, keys, file, Optional.ofNullable(passphrase).or(configured::passphrase)),
         targets.or(configured.targets()), path(log, settings, "wal-dir"),
-        path(null, settings, "write-kubeconfig").orElse(keys.resolve("admin.conf")));
+        path(kubeconfig, settings, "write-kubeconfig").orElse(keys.resolve("admin.conf")));
   }
 
   /** The service runs in the root directory, so a configured relative path begins there. */

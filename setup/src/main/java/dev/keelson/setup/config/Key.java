@@ -32,10 +32,11 @@ public record Key(String name, Form form, boolean isPath, boolean isEtcd) {
     return name.equals(Keys.JOIN) || name.endsWith("password");
   }
 
-  /** Splits "a, b" into the items of a list, except for files, whose names may have commas. */
+  /** Splits "a, b" into the items of a list, except for files and label selectors, which may have commas. */
   public List<String> items(List<String> texts) {
-    return !form.isList() || isPath ? texts : texts.stream().flatMap(text -> Arrays.stream(text.split(",", -1)))
-        .map(String::strip).filter(item -> !item.isEmpty()).toList();
+    return !form.isList() || isPath || name.equals("backup-volumes") ? texts
+        : texts.stream().flatMap(text -> Arrays.stream(text.split(",", -1)))
+            .map(String::strip).filter(item -> !item.isEmpty()).toList();
   }
 
   List<String> flags(List<String> values) {

@@ -5,6 +5,7 @@ import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
+import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -75,6 +76,7 @@ final class Checks {
       // A restore may still have to write a file that these settings name.
       if (plan.action() == Action.SET_UP) {
         plan.config().checkSingleSignOn();
+        var _ = ScheduleFlags.among(plan.config().flags(Program.SERVER)).targets().volumes();
       }
       if (IpSyntax.parse(plan.identity().advertised()).orElseThrow().isLoopbackAddress()) {
         throw new UserError("other machines and pods cannot reach " + plan.identity().advertised()

@@ -69,6 +69,14 @@ final class MachineConfigTest {
   }
 
   @Test
+  void a_label_selector_for_backups_is_not_split_at_its_commas() throws IOException {
+    var config = read("backup-volumes: ['label:app=db,tier!=test', 'class:local']\n");
+    config.check(Program.SERVER);
+    assertEquals(List.of("--backup-volumes=label:app=db,tier!=test", "--backup-volumes=class:local"),
+        config.flags(Program.SERVER));
+  }
+
+  @Test
   void lists_maps_and_booleans_become_flags() throws IOException {
     var config = read("""
         node-labels: {zone: a, gpu: no, empty: }

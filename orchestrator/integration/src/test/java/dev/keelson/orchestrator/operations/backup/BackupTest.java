@@ -188,7 +188,7 @@ final class BackupTest {
     var oldest = server.save();
     spared.add(Files.copy(oldest, inYear(oldest, "2025")));
     spared.add(Files.writeString(inYear(oldest, "2024"), "notes"));
-    spared.add(Path.of(server.saver().saveAs(server.backups.toString(), server.targets().s3()).location()));
+    spared.add(Path.of(server.saver().saveAs(server.backups.toString(), server.targets()).location()));
     spared.add(server.save());
     var damaged = server.save();
     Files.write(damaged, Arrays.copyOf(Files.readAllBytes(damaged), (int) Files.size(damaged) - 1));
@@ -270,7 +270,7 @@ final class BackupTest {
   @Test
   void an_existing_file_is_not_replaced() throws Exception {
     var file = Files.writeString(home.resolve("mine"), "notes");
-    refused("already exists", () -> server.saver().saveAs(file.toString(), server.targets().s3()));
+    refused("already exists", () -> server.saver().saveAs(file.toString(), server.targets()));
     assertEquals("notes", Files.readString(file));
   }
 

@@ -5,6 +5,8 @@ import dev.keelson.orchestrator.operations.backup.destination.DirectoryTarget;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Target;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -34,8 +36,15 @@ public final class BackupFlags {
   @Mixin
   private S3Flags s3 = new S3Flags();
 
+  @Mixin
+  private VolumeFlags volumes = new VolumeFlags();
+
   public boolean isGiven() {
-    return namesTarget() || s3.isGiven();
+    return namesTarget() || s3.isGiven() || namesVolumes();
+  }
+
+  public boolean namesVolumes() {
+    return volumes.isGiven();
   }
 
   /** Whether a flag is given that has no meaning for a single file. */
@@ -50,6 +59,7 @@ public final class BackupFlags {
     merged.keep = keep == null ? defaults.keep : keep;
     merged.s3Url = s3Url == null ? defaults.s3Url : s3Url;
     merged.s3 = s3.or(defaults.s3);
+    merged.volumes = volumes.or(defaults.volumes);
     return merged;
   }
 
@@ -61,7 +71,8 @@ public final class BackupFlags {
     if (directory != null && directory.toString().startsWith("s3:")) {
       throw new UserError("--backup-dir takes a directory of this machine: give the URL with --backup-s3-url");
     }
-    if (s3Folder().isPresent()) {
+    var _ = volumes();
+    if (s3Folder().isPresent() || volumes.namesBucket()) {
       s3.check();
     } else if (s3.isGiven()) {
       throw new UserError("the flags for S3 name no bucket: add --backup-s3-url=s3://BUCKET/PATH");
@@ -85,6 +96,11 @@ public final class BackupFlags {
   public Optional<S3Target> bucket(Path scratch) throws IOException {
     var folder = s3Folder();
     return folder.isEmpty() ? Optional.empty() : Optional.of(s3.target(folder.get(), scratch));
+  }
+
+  /** Empty if no volumes are chosen. */
+  public Optional<VolumeSettings> volumes() {
+    return volumes.settings(s3Folder(), s3);
   }
 
   public S3Flags s3() {

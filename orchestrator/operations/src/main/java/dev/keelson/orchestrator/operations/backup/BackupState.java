@@ -10,8 +10,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -20,6 +22,8 @@ import java.util.Optional;
  */
 public final class BackupState {
   private static final String DISK = "disk.json";
+  private static final String INCOMPLETE = "incomplete.json";
+  private static final String IDENTITY = "identity.json";
   private static final Duration LOCK_RETRY = Duration.ofMillis(200);
 
   private final Path member;
@@ -43,6 +47,13 @@ public final class BackupState {
     }
   }
 
+  /**
+   * A backup after the last good one that lacks a chosen volume.
+   *
+   * @param distributed whether it was uploaded, and old ones were deleted
+   */
+  record Incomplete(Good backup, boolean distributed) {}
+
   public BackupState(Path dataDirectory) {
     this.member = dataDirectory.resolve("member");
     this.directory = member.resolve("backup");
@@ -61,6 +72,21 @@ public final class BackupState {
     return directory.resolve("scratch");
   }
 
+  Optional<Incomplete> incomplete() {
+    return read(INCOMPLETE, Incomplete.class);
+  }
+
+  /** Tells this member from all others, also from one that was restored from it. For the holder of the lock. */
+  String identity() throws IOException {
+    var known = read(IDENTITY, String.class);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    var created = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    write(IDENTITY, created);
+    return created;
+  }
+
   NamedFiles namedFiles() {
     return read("named-files.json", NamedFiles.class).orElse(NamedFiles.NONE);
   }
@@ -73,7 +99,12 @@ public final class BackupState {
   }
 
   void record(Good good) throws IOException {
+    Files.deleteIfExists(directory.resolve(INCOMPLETE));
     write("last-good.json", good);
+  }
+
+  void record(Incomplete incomplete) throws IOException {
+    write(INCOMPLETE, incomplete);
   }
 
   void record(Failure failure) throws IOException {

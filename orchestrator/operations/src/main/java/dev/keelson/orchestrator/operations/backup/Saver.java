@@ -7,6 +7,7 @@ import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
 import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import dev.keelson.orchestrator.operations.backup.BackupState.Incomplete;
 import dev.keelson.orchestrator.operations.backup.destination.BackupNames;
 import dev.keelson.orchestrator.operations.backup.destination.BackupTarget;
 import dev.keelson.orchestrator.operations.backup.destination.Retention;
@@ -15,8 +16,9 @@ import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
 import dev.keelson.orchestrator.operations.backup.file.BackupWriter;
 import dev.keelson.orchestrator.operations.backup.file.Contents;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
-import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
 import dev.keelson.orchestrator.operations.shared.Records;
 import dev.keelson.orchestrator.types.core.v1.Namespace;
 import java.io.Closeable;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,6 +40,7 @@ import java.util.function.Consumer;
 /** Takes backups of one server. The caller holds {@link #lock}. Bad input is a {@link UserError}. One thread. */
 public final class Saver {
   private static final String KUBE_SYSTEM = "/registry/namespaces/kube-system";
+  private static final String INCOMPLETE = "incomplete";
 
   private final ServerFiles files;
   private final Source source;
@@ -44,6 +48,7 @@ public final class Saver {
   private final InstantSource clock;
   private final Consumer<String> progress;
   private final BackupState state;
+  private final Optional<VolumeBackups> volumes;
 
   /** Opens the state of the server's member. */
   @FunctionalInterface
@@ -60,13 +65,25 @@ public final class Saver {
     String keep(Draft draft, String standardName) throws IOException;
   }
 
+  /** Skips volumes. If some are chosen, its backups therefore do not count as good. */
   public Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress) {
+    this(files, source, space, clock, progress, Optional.empty());
+  }
+
+  private Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress,
+      Optional<VolumeBackups> volumes) {
+    this.volumes = volumes;
     this.files = files;
     this.source = source;
     this.space = space;
     this.clock = clock;
     this.progress = progress;
     this.state = new BackupState(files.dataDirectory());
+  }
+
+  /** A saver that backs up the chosen volumes. It does so first, so that the store has their catalog. */
+  public Saver with(VolumeBackups backups) {
+    return new Saver(files, source, space, clock, progress, Optional.of(backups));
   }
 
   /** Waits up to {@code limit} for another backup of this server. */
@@ -81,81 +98,182 @@ public final class Saver {
    */
   public Saved save(BackupFlags targets, String reason, boolean recordsFailure)
       throws IOException, InterruptedException {
-    Saved saved;
+    return save(targets, reason, recordsFailure, Duration.ZERO);
+  }
+
+  /** @param reuse how old the results of failed attempts may be for this one to keep them */
+  Saved save(BackupFlags targets, String reason, boolean recordsFailure, Duration reuse)
+      throws IOException, InterruptedException {
+    Good backup;
     try {
-      var secret = files.requireSecret();
-      var contents = files.contents();
-      var fingerprint = fingerprint(targets, secret, contents);
-      var directory = targets.directory().directory();
-      state.requireDisk(directory);
-      saved = write(directory, secret, contents, reason, (draft, name) -> draft.keepAs(name).toString());
-      if (recordsFailure) {
-        state.record(BackupDisk.of(directory));
+      var _ = files.requireSecret();
+      state.requireDisk(targets.directory().directory());
+      var lacking = copyVolumes(targets, reuse);
+      if (lacking.isPresent()) {
+        throw saveIncomplete(targets, lacking.get(), recordsFailure, reuse);
       }
-      state.record(new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint));
+      backup = saveStore(targets, reason, recordsFailure);
+      if (!skipsVolumes(targets)) {
+        state.record(backup);
+      }
     } catch (IOException | RuntimeException failed) {
       throw recordsFailure ? recorded(failed, false) : worded(failed, "");
     }
-    distribute(targets, saved.manifest(), recordsFailure);
-    return saved;
+    distribute(targets, backup.manifest(), recordsFailure);
+    return new Saved(backup.manifest(), backup.file(), backup.bytes());
+  }
+
+  private boolean skipsVolumes(BackupFlags targets) {
+    return volumes.isEmpty() && targets.volumes().isPresent();
+  }
+
+  private Optional<String> copyVolumes(BackupFlags targets, Duration reuse) throws IOException, InterruptedException {
+    var settings = targets.volumes();
+    if (volumes.isEmpty() || settings.isEmpty()) {
+      return Optional.empty();
+    }
+    var oldest = clock.instant().minus(reuse);
+    var since = state.lastGood().map(good -> good.manifest().taken()).filter(oldest::isBefore).orElse(oldest);
+    return volumes.get().copy(settings.get(), owner(targets), since);
+  }
+
+  /** Neither a backup to other targets nor a cluster that was restored for a drill may delete the schedule's copies. */
+  private String owner(BackupFlags targets) throws IOException {
+    return UUID.nameUUIDFromBytes(Records.encode(List.of(state.identity(), targets.directory().location(""),
+        targets.s3Folder().map(S3Url::toString).orElse("")))).toString();
+  }
+
+  private Good saveStore(BackupFlags targets, String reason, boolean recordsDisk)
+      throws IOException, InterruptedException {
+    var secret = files.requireSecret();
+    var contents = files.contents();
+    var fingerprint = fingerprint(targets, secret, contents);
+    var directory = targets.directory().directory();
+    state.requireDisk(directory);
+    var saved = write(directory, secret, contents, reason, (draft, name) -> draft.keepAs(name).toString());
+    if (recordsDisk) {
+      state.record(BackupDisk.of(directory));
+    }
+    return new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint);
+  }
+
+  /** A node that is down must not stop the store's backups. But one for each retry would push the older ones out. */
+  private UserError saveIncomplete(BackupFlags targets, String lacking, boolean recordsDisk, Duration reuse)
+      throws IOException, InterruptedException {
+    var earlier = state.incomplete().filter(last -> Files.exists(Path.of(last.backup().file()))
+        && Duration.between(last.backup().manifest().taken(), clock.instant()).abs().compareTo(reuse) < 0
+        && fingerprint(targets).equals(Optional.of(last.backup().fingerprint())));
+    var backup = earlier.isPresent() ? earlier.get().backup() : saveStore(targets, INCOMPLETE, recordsDisk);
+    if (earlier.filter(Incomplete::distributed).isEmpty()) {
+      state.record(new Incomplete(backup, false));
+      try {
+        uploadAndPrune(targets, backup.manifest());
+      } catch (IOException | UserError failed) {
+        return incomplete(backup.file(), lacking + " (its upload or the deletion of old backups failed too"
+            + (lacking.contains(Causes.of(failed)) ? "" : ": " + Causes.of(failed)) + ")");
+      }
+      state.record(new Incomplete(backup, true));
+    }
+    return incomplete(backup.file(), lacking);
+  }
+
+  private static UserError incomplete(String location, String lacking) {
+    return new UserError("the backup " + location + " is incomplete, because it lacks the data of " + lacking);
   }
 
   /** Deletes old backups and uploads one that is in the directory. Can be repeated. */
-  void distribute(BackupFlags targets, Manifest manifest, boolean recordsFailure) throws IOException {
-    var name = BackupNames.of(manifest);
-    var directory = targets.directory();
+  void distribute(BackupFlags targets, Manifest manifest, boolean recordsFailure) throws InterruptedException {
     try {
-      prune(directory, manifest, targets.keep(), Optional.of(name));
-      var bucket = targets.bucket(directory.directory());
-      if (bucket.isPresent()) {
-        bucket.get().upload(directory.directory().resolve(name), name);
-        progress.accept("Uploaded and read back " + bucket.get().location(name));
-        prune(bucket.get(), manifest, targets.keep(), Optional.of(name));
+      uploadAndPrune(targets, manifest);
+      if (!skipsVolumes(targets)) {
+        state.clearFailure();
       }
-      state.clearFailure();
     } catch (IOException | RuntimeException failed) {
-      var error = worded(failed, " (the backup is in " + directory.location(name) + ")");
-      throw recordsFailure ? recorded(error, true) : error;
+      var error = worded(failed, " (the backup is in " + targets.directory().location(BackupNames.of(manifest)) + ")");
+      throw recordsFailure ? recorded(error, !skipsVolumes(targets)) : error;
     }
   }
 
+  private void uploadAndPrune(BackupFlags targets, Manifest manifest) throws IOException, InterruptedException {
+    var name = BackupNames.of(manifest);
+    var directory = targets.directory();
+    prune(directory, manifest, targets.keep(), Optional.of(name));
+    var bucket = targets.bucket(directory.directory());
+    if (bucket.isPresent()) {
+      bucket.get().upload(directory.directory().resolve(name), name);
+      progress.accept("Uploaded and read back " + bucket.get().location(name));
+      prune(bucket.get(), manifest, targets.keep(), Optional.of(name));
+    }
+    pruneVolumes(targets, bucket, manifest);
+  }
+
+  private int pruneVolumes(BackupFlags targets, Optional<? extends BackupTarget> bucket, Manifest own)
+      throws IOException, InterruptedException {
+    var settings = targets.volumes();
+    if (volumes.isEmpty() || settings.isEmpty()) {
+      return 0;
+    }
+    var retained = new ArrayList<>(new Retention(targets.directory(), own).times());
+    if (retained.isEmpty()) { // the disk may not be mounted
+      return 0;
+    }
+    if (bucket.isPresent()) {
+      retained.addAll(new Retention(bucket.get(), own).times());
+    }
+    return volumes.get().prune(settings.get(), owner(targets), retained);
+  }
+
   /** Saves a backup that retention leaves alone. {@code location} is a file, a directory or an {@code s3://} URL. */
-  public Saved saveAs(String location, S3Flags s3) throws IOException, InterruptedException {
+  public Saved saveAs(String location, BackupFlags targets) throws IOException, InterruptedException {
     if (S3Url.isOne(location)) {
       var url = S3Url.parse(location);
-      var bucket = s3.target(url.parent(), state.scratch());
+      var bucket = targets.s3().target(url.parent(), state.scratch());
       if (!url.name().isEmpty() && bucket.has(url.name())) {
         throw exists(location);
       }
-      return write(state.scratch().resolveSibling(""), files.requireSecret(), files.contents(), "manual",
-          (draft, standard) -> {
-            var name = url.name().isEmpty() ? kept(standard) : url.name();
-            bucket.upload(draft.file(), name);
-            return bucket.location(name);
-          });
+      return writeNamed(state.scratch().resolveSibling(""), targets, (draft, standard) -> {
+        var name = url.name().isEmpty() ? kept(standard) : url.name();
+        bucket.upload(draft.file(), name);
+        return bucket.location(name);
+      });
     }
     var path = Path.of(location).toAbsolutePath();
     boolean isDirectory = Files.isDirectory(path) || location.endsWith("/");
     if (!isDirectory && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       throw exists(location);
     }
-    return write(isDirectory ? path : path.resolveSibling(""), files.requireSecret(), files.contents(), "manual",
+    return writeNamed(isDirectory ? path : path.resolveSibling(""), targets,
         (draft, standard) -> draft.keepAs(isDirectory ? kept(standard) : path.getFileName().toString()).toString());
   }
 
+  private Saved writeNamed(Path directory, BackupFlags targets, Keeper keeper)
+      throws IOException, InterruptedException {
+    var secret = files.requireSecret();
+    var settings = targets.volumes();
+    var lacking = volumes.isEmpty() || settings.isEmpty() ? Optional.<String>empty()
+        : volumes.get().copy(settings.get(), VolumeBackups.PINNED, Instant.MAX);
+    var saved = write(directory, secret, files.contents(), lacking.isEmpty() ? "manual" : INCOMPLETE, keeper);
+    if (lacking.isPresent()) {
+      throw incomplete(saved.location(), lacking.get());
+    }
+    return saved;
+  }
+
   /** Deletes old backups in the targets; returns how many. */
-  public int prune(BackupFlags targets, Path scratch) throws IOException {
-    var own = state.lastGood().map(Good::manifest);
+  public int prune(BackupFlags targets, Path scratch) throws IOException, InterruptedException {
+    var own = state.incomplete().map(Incomplete::backup).or(state::lastGood).map(Good::manifest);
     if (own.isEmpty()) {
       return 0;
     }
     int deleted = prune(targets.directory(), own.get(), targets.keep(), Optional.empty());
     var bucket = targets.bucket(scratch);
-    return deleted + (bucket.isEmpty() ? 0 : prune(bucket.get(), own.get(), targets.keep(), Optional.empty()));
+    deleted += bucket.isEmpty() ? 0 : prune(bucket.get(), own.get(), targets.keep(), Optional.empty());
+    return deleted + pruneVolumes(targets, bucket, own.get());
   }
 
   private int prune(BackupTarget target, Manifest own, int keep, Optional<String> verified) throws IOException {
-    var deleted = new Retention(target, own).prune(keep, verified);
+    var deleted = new Retention(target, own)
+        .prune(keep, verified, state.lastGood().map(good -> BackupNames.of(good.manifest())));
     deleted.forEach(location -> progress.accept("Deleted " + location));
     return deleted.size();
   }
@@ -174,7 +292,8 @@ public final class Saver {
     return UUID.nameUUIDFromBytes(Records.encode(List.of(
         passphrase.isEmpty() ? secret.tokenId() : Files.getLastModifiedTime(passphrase.get()).toString(),
         new TreeMap<>(contents.keys()), targets.directory().location(""),
-        targets.s3Folder().map(S3Url::toString).orElse("")))).toString();
+        targets.s3Folder().map(S3Url::toString).orElse("")
+            + targets.volumes().map(VolumeSettings::fingerprint).orElse("")))).toString();
   }
 
   /** The keys were read before the store is: a later change of them is in the store, and is applied at the start. */

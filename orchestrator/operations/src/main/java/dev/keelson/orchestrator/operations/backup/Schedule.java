@@ -90,7 +90,7 @@ final class Schedule {
       var failure = state.failure();
       var reason = reason().or(() -> failure.filter(last -> !last.saved()).map(_ -> "scheduled"));
       if (reason.isPresent()) {
-        LOG.info("Saved the backup {}", saver.save(targets, reason.get(), true).location());
+        LOG.info("Saved the backup {}", saver.save(targets, reason.get(), true, interval).location());
       } else if (failure.isPresent()) {
         // A new backup for each failed upload would push the older ones out of the directory.
         saver.distribute(targets, lastGood().orElseThrow().manifest(), true);

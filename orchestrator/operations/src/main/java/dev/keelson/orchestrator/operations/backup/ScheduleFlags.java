@@ -52,6 +52,12 @@ public final class ScheduleFlags {
     return NamedFiles.of(Objects.requireNonNull(server));
   }
 
+  /** Where the server writes its administrator's kubeconfig. */
+  Path kubeconfig(Path certDir) {
+    return Optional.ofNullable(Objects.requireNonNull(server).findOption("--write-kubeconfig"))
+        .<Path>map(flag -> flag.getValue()).orElse(certDir.resolve("admin.conf"));
+  }
+
   public BackupFlags targets() {
     return targets;
   }

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.event.EventWriter;
+import dev.keelson.orchestrator.operations.backup.volume.ClusterVolumes;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.user.User;
@@ -32,7 +33,8 @@ public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String na
     var events = closing.add(EventWriter.start(client, clock)).recorder(new EventSource("keelson-backup", name));
     var node = Node.TYPE.create();
     node.editMetadata().setName(name).setUid(name); // as in the events of a kubelet
-    var saver = new Saver(files, member.kv()::state, new DiskSpace(files.dataDirectory()), clock, LOG::info);
+    var saver = new Saver(files, member.kv()::state, new DiskSpace(files.dataDirectory()), clock, LOG::info)
+        .with(new ClusterVolumes(flags.kubeconfig(files.certDir()), clock, LOG::info));
     var state = new BackupState(files.dataDirectory());
     try {
       state.record(flags.namedFiles());

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.backup.destination;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,14 +31,22 @@ public final class Retention {
 
   /** The names of the server's backups, the newest first. */
   private List<String> names() throws IOException {
+    return manifests().stream().filter(this::isOwn).sorted(NEWEST_FIRST).map(BackupNames::of).toList();
+  }
+
+  /** When the backups with this server's standard names were taken, including those that it would never delete. */
+  public List<Instant> times() throws IOException {
+    return manifests().stream().map(Manifest::taken).toList();
+  }
+
+  private List<Manifest> manifests() throws IOException {
     var manifests = new ArrayList<Manifest>();
     for (var entry : target.list()) {
       if (entry.name().startsWith(BackupNames.prefix(own))) {
-        manifest(entry.name()).filter(found -> isOwn(found) && BackupNames.of(found).equals(entry.name()))
-            .ifPresent(manifests::add);
+        manifest(entry.name()).filter(found -> BackupNames.of(found).equals(entry.name())).ifPresent(manifests::add);
       }
     }
-    return manifests.stream().sorted(NEWEST_FIRST).map(BackupNames::of).toList();
+    return manifests;
   }
 
   /** "etcdutl snapshot restore" can keep the store's id, and sets its revision back. */
@@ -50,9 +59,10 @@ public final class Retention {
    * Keeps the newest backups, and always an intact one; deletes nothing if none is intact.
    *
    * @param verified the name of one that was just read back, which saves reading another
+   * @param complete the name of the newest one that has all chosen volumes, which stays too
    * @return the locations of those that were deleted
    */
-  public List<String> prune(int keep, Optional<String> verified) throws IOException {
+  public List<String> prune(int keep, Optional<String> verified, Optional<String> complete) throws IOException {
     var names = names();
     if (names.size() <= keep) {
       return List.of();
@@ -60,7 +70,7 @@ public final class Retention {
     var good = verified.isPresent() && names.contains(verified.get()) ? verified : firstIntact(names);
     var deleted = new ArrayList<String>();
     for (var name : names.subList(keep, names.size())) {
-      if (good.isPresent() && !good.get().equals(name)) {
+      if (good.isPresent() && !good.get().equals(name) && !complete.equals(Optional.of(name))) {
         target.delete(name);
         deleted.add(target.location(name));
       }

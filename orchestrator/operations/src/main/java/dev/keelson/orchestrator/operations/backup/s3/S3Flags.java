@@ -1,10 +1,14 @@
 package dev.keelson.orchestrator.operations.backup.s3;
 
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,6 +70,23 @@ public final class S3Flags {
     var transport = new S3Transport(Optional.ofNullable(authorities));
     return new S3Target(new S3Requests(endpoint(), Objects.requireNonNullElse(region, DEFAULT_REGION),
         S3Credentials.read(credentialsFile()), transport), folder, scratch);
+  }
+
+  /**
+   * What an agent needs to reach the restic repositories in a directory or bucket. A bucket is tried first, because
+   * restic retries one that it cannot reach for minutes.
+   */
+  public Repository repository(String base) throws IOException {
+    if (!S3Url.isOne(base)) {
+      return new Repository(base, "", "", Map.of(), "");
+    }
+    var _ = target(S3Url.parse(base), Path.of("")).list();
+    var keys = S3Credentials.read(credentialsFile());
+    var environment =
+        new HashMap<>(Map.of("AWS_ACCESS_KEY_ID", keys.accessKey(), "AWS_SECRET_ACCESS_KEY", keys.secretKey()));
+    keys.sessionToken().ifPresent(token -> environment.put("AWS_SESSION_TOKEN", token));
+    return new Repository(base, endpoint().toString(), Objects.requireNonNullElse(region, DEFAULT_REGION), environment,
+        authorities == null ? "" : Certificates.pem(Certificates.read(authorities)));
   }
 
   private Path credentialsFile() {

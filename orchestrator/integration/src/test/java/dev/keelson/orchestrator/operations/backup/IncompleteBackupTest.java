@@ -1,0 +1,131 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.backup.file.BackupFile;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How the outcome for the volumes affects the store's backups and their schedule. */
+final class IncompleteBackupTest implements VolumeBackups {
+  private static final Duration INTERVAL = Duration.ofHours(6);
+  private static final Duration RETRY = Duration.ofMinutes(5);
+
+  private final BackedUpServer server;
+  private final BackupFlags targets;
+  private final Saver saver;
+  private final Schedule schedule;
+  private final List<String> owners = new ArrayList<>();
+  private Optional<String> lacking = Optional.empty();
+  private Instant reusedSince = Instant.MIN;
+  private List<Instant> retainedTimes = List.of();
+
+  IncompleteBackupTest(@TempDir Path home) throws IOException {
+    server = new BackedUpServer(home);
+    targets = server.targets("--backup-volumes=all", "--backup-volumes-repository=/volumes", "--backup-keep=2");
+    saver = server.saver().with(this);
+    schedule = new Schedule(INTERVAL, targets, saver, new BackupState(server.data), () -> server.now, _ -> { });
+  }
+
+  @Override
+  public Optional<String> copy(VolumeSettings settings, String owner, Instant since) {
+    owners.add(owner);
+    reusedSince = since;
+    return lacking;
+  }
+
+  @Override
+  public int prune(VolumeSettings settings, String owner, List<Instant> retained) {
+    retainedTimes = retained;
+    return 0;
+  }
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  /** Returns the reasons of the backups in the directory. */
+  private List<String> tickAfter(Duration time) throws IOException, InterruptedException {
+    server.now = server.now.plus(time);
+    schedule.tick();
+    var reasons = new ArrayList<String>();
+    for (var file : server.backupFiles()) {
+      try (var backup = BackupFile.open(file)) {
+        reasons.add(backup.manifest().reason());
+      }
+    }
+    return reasons;
+  }
+
+  @Test
+  void while_a_volume_is_lacking_the_store_is_saved_once_an_interval_and_the_complete_backup_stays() throws Exception {
+    tickAfter(Duration.ZERO);
+    var good = schedule.lastGood().orElseThrow();
+    lacking = Optional.of("shop/db: node b is down");
+    assertEquals(List.of("scheduled", "incomplete"), tickAfter(INTERVAL));
+    assertEquals(List.of("scheduled", "incomplete"), tickAfter(RETRY));
+    assertEquals(server.now.minus(INTERVAL), reusedSince);
+    tickAfter(INTERVAL);
+    assertEquals(List.of("scheduled", "incomplete", "incomplete"), tickAfter(INTERVAL));
+    assertEquals(List.of(good.manifest().taken(), server.now.minus(INTERVAL), server.now), retainedTimes);
+    assertEquals(Optional.of(good), schedule.lastGood());
+    assertTrue(schedule.failure().orElseThrow().message().endsWith("lacks the data of shop/db: node b is down"));
+
+    lacking = Optional.empty();
+    assertEquals(List.of("incomplete", "scheduled"), tickAfter(RETRY));
+    assertEquals(Optional.empty(), schedule.failure());
+    assertEquals(1, Set.copyOf(owners).size());
+  }
+
+  @Test
+  void a_backup_that_skips_volumes_is_not_good_and_clears_no_failure() throws Exception {
+    lacking = Optional.of("shop/db: node b is down");
+    tickAfter(Duration.ZERO);
+    server.saver().save(targets, "upgrade", true);
+    assertEquals(List.of("incomplete", "upgrade"), tickAfter(Duration.ZERO));
+    assertEquals(Optional.empty(), schedule.lastGood());
+    assertTrue(schedule.failure().isPresent());
+  }
+
+  @Test
+  void choosing_volumes_causes_a_backup() throws Exception {
+    server.save();
+    assertEquals(List.of("manual", "change"), tickAfter(RETRY));
+  }
+
+  @Test
+  void a_manual_backup_elsewhere_neither_reuses_nor_owns_the_copies_of_the_schedule(@TempDir Path other)
+      throws Exception {
+    tickAfter(Duration.ZERO);
+    server.now = server.now.plus(RETRY);
+    saver.save(server.targets("--backup-dir=" + other).or(targets), "manual", false);
+    assertEquals(server.now, reusedSince);
+    assertNotEquals(owners.getFirst(), owners.getLast());
+  }
+
+  @Test
+  void a_named_backup_pins_its_copies_and_fails_if_one_is_lacking() {
+    lacking = Optional.of("shop/db: node b is down");
+    var file = server.backups.resolve("named");
+    assertThrows(UserError.class, () -> saver.saveAs(file.toString(), targets));
+    assertTrue(Files.exists(file));
+    assertEquals(List.of(PINNED), owners);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.keelson.orchestrator.operations.backup.volume;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.operations.volume.Agents;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Has the agents back up the chosen volumes, one group at a time, and adds the snapshots to the catalog. */
+record Copier(RestClient client, VolumeSettings settings, String owner, InstantSource clock,
+    Consumer<String> progress) {
+  private static final int NAMES_MAX = 10;
+
+  /** See {@link VolumeBackups#copy}. */
+  Optional<String> run(Instant since) throws InterruptedException {
+    var chosen = LocalClaim.list(client).stream().filter(each -> settings.includes(each.claim())).toList();
+    if (chosen.isEmpty()) {
+      progress.accept("No local volume matches --backup-volumes.");
+      return Optional.empty();
+    }
+    var known = new Catalog(client).all().stream()
+        .collect(Collectors.toMap(BackupRecord::volume, BackupRecord::copies, (first, _) -> first));
+    var due = LocalClaim.groups(client, chosen).stream().filter(group -> group.stream().anyMatch(claim ->
+        copies(known, claim).noneMatch(copy -> isReusable(copy, since)))).toList();
+    Repository repository;
+    try {
+      repository = due.isEmpty() ? Repository.NONE : settings.s3().repository(settings.base());
+    } catch (IOException | UserError failed) {
+      return Optional.of(names(due.stream().flatMap(List::stream).toList()) + ": " + Jobs.cause(failed));
+    }
+    var lacking = new ArrayList<LocalClaim>();
+    var causes = new ArrayList<String>();
+    for (var group : due) {
+      // A pod that cannot be scheduled may name claims on several nodes.
+      for (var part : group.stream().collect(Collectors.groupingBy(LocalClaim::node)).values()) {
+        try {
+          copy(part, known, repository);
+        } catch (IOException | UserError | Refusal | Unreachable failed) {
+          lacking.addAll(part);
+          causes.add(Jobs.cause(failed));
+          progress.accept("Failed to back up " + names(part) + ": " + causes.getLast());
+        }
+      }
+    }
+    return causes.stream().findFirst().map(cause -> names(lacking) + ": " + cause);
+  }
+
+  private boolean isReusable(Copy copy, Instant since) {
+    var time = Instant.parse(copy.time());
+    return copy.server().equals(owner) && time.isAfter(since) && !time.isAfter(clock.instant());
+  }
+
+  private Stream<Copy> copies(Map<String, List<Copy>> known, LocalClaim claim) {
+    return known.getOrDefault(claim.volume().name(), List.of()).stream()
+        .filter(copy -> copy.base().equals(settings.base()));
+  }
+
+  private void copy(List<LocalClaim> group, Map<String, List<Copy>> known, Repository repository)
+      throws IOException, InterruptedException {
+    var node = group.getFirst().node();
+    var catalog = new Catalog(client);
+    var items = new ArrayList<Item>();
+    for (var claim : group) {
+      requireInPlace(claim);
+      var name = claim.volume().name();
+      items.add(new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name),
+          copies(known, claim).filter(copy -> copy.node().equals(node)).limit(1).map(Copy::snapshot).toList()));
+    }
+    var results = new Agents(client).run(node, Jobs.create(Job.Kind.BACKUP, items, repository),
+        line -> progress.accept(names(group) + ": " + line)).results();
+    // As precise as the time of the store's backup, which must not seem to be the earlier one.
+    var time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    for (var claim : group) {
+      var snapshot = results.getOrDefault(claim.volume().name(), "");
+      if (!snapshot.matches("[0-9a-f]{8,64}")) {
+        throw new UserError("node " + node + " reported no snapshot; see the log of its agent");
+      }
+      catalog.add(claim.volume(),
+          new Copy(snapshot, time, settings.base(), owner, node, claim.bytes(), owner.equals(VolumeBackups.PINNED)));
+      progress.accept("Backed up " + claim.key() + " as snapshot " + snapshot + " (pods paused for "
+          + results.getOrDefault("pauseMillis", "0") + " ms)");
+    }
+    if (!results.getOrDefault("warning", "").isEmpty()) {
+      progress.accept("Warning: " + results.get("warning"));
+    }
+  }
+
+  /** Reads the volume again, because the groups before it may have taken hours. */
+  private void requireInPlace(LocalClaim claim) {
+    var volume = client.get(PersistentVolume.TYPE, ObjectKey.of(claim.volume()));
+    if (Transfer.of(volume).filter(transfer -> !transfer.isFinished()).isPresent()
+        || !LocalStorage.node(volume).equals(Optional.of(claim.node()))) {
+      throw new UserError(claim.key() + " is being moved or restored; take another backup afterwards");
+    }
+  }
+
+  private static String names(List<LocalClaim> claims) {
+    return claims.stream().limit(NAMES_MAX).map(claim -> claim.key().toString()).collect(Collectors.joining(", "))
+        + (claims.size() > NAMES_MAX ? " and " + (claims.size() - NAMES_MAX) + " more" : "");
+  }
+}

@@ -1,0 +1,27 @@
+package dev.keelson.orchestrator.operations.backup.volume;
+
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Peer;
+import dev.keelson.orchestrator.volume.data.Repository;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+
+/** What the jobs of {@link Copier} and {@link Pruner} have in common. */
+final class Jobs {
+  private Jobs() {}
+
+  static Job create(Job.Kind kind, List<Item> items, Repository repository) {
+    return new Job(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), kind, "", items, repository, Peer.NONE);
+  }
+
+  /** Words a failure. Throws if it only means that the server is stopping, which is no failure of the backup. */
+  static String cause(Exception failed) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    return Causes.of(failed);
+  }
+}

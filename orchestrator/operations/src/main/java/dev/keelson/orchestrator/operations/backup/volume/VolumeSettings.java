@@ -1,0 +1,17 @@
+package dev.keelson.orchestrator.operations.backup.volume;
+
+import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import java.util.List;
+
+/** The checked {@link VolumeFlags} of a backup that includes volumes. */
+public record VolumeSettings(List<VolumeChoice> choices, String base, S3Flags s3) {
+  boolean includes(PersistentVolumeClaim claim) {
+    return choices.stream().anyMatch(choice -> choice.matches().test(claim));
+  }
+
+  /** Changes when a backup with the former settings cannot stand in for a new one. */
+  public String fingerprint() {
+    return choices + base;
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Chooses the volumes of a backup, has their agents copy them, and deletes old copies.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.operations.backup.volume.VolumeBackups}. All state is in the catalog.
+ *
+ * <p>Must not know: the store's backups apart from their times, how agents run restic.
+ */
+@NullMarked
+package dev.keelson.orchestrator.operations.backup.volume;
+
+import org.jspecify.annotations.NullMarked;
