@@ -85,6 +85,7 @@ public final class Main implements Callable<Integer> {
       HollowCommand.class,
       ImagesCommand.class,
       BackupCommand.class,
+      AnyClusterVolumes.class,
       AddonsCommand.class,
       HistoryCommand.class,
       CrictlCommand.class,

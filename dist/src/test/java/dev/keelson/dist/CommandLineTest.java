@@ -65,6 +65,15 @@ final class CommandLineTest {
   }
 
   @Test
+  void flags_for_volumes_are_refused_where_they_would_have_no_effect() {
+    assertTrue(run("volumes", "restore", "db", "--missing").err().contains("--missing cannot be combined"));
+    assertTrue(run("backup", "save", "--data-dir=none", "--no-volumes", "--backup-volumes=all").err()
+        .contains("cannot be combined with --no-volumes"));
+    assertTrue(run("backup", "save", "--data-dir=none", "--backup-volumes-repository=/mnt").err()
+        .contains("no volumes are chosen"));
+  }
+
+  @Test
   void the_server_suggests_its_own_flags_and_those_of_etcd() {
     assertMistake("keelson server: flag provided but not defined: --datadir (did you mean --data-dir?); see 'keelson"
         + " server --help'", "server", "--datadir=x");

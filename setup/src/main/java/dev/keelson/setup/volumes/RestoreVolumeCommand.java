@@ -1,0 +1,112 @@
+package dev.keelson.setup.volumes;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
+import dev.keelson.setup.machine.MachineLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson volumes restore}. */
+@Command(
+    name = "restore",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    abbreviateSynopsis = true,
+    description = {
+        "Restores a claim's data from a backup, also if its machine is gone.",
+        "Restarts the claim's pods. Data that it replaces is set aside, not deleted. If the command is interrupted, the"
+            + " restore continues; run it again to follow it."
+    })
+final class RestoreVolumeCommand implements Callable<Integer> {
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @ParentCommand
+  private @Nullable VolumesCommand parent;
+
+  @Parameters(paramLabel = "CLAIM", arity = "0..1", description = VolumesCommand.CLAIM_HELP)
+  private @Nullable String claim;
+
+  @Option(names = "--missing", description = "Instead of one claim, restore all whose data is on no running node.")
+  private boolean missing;
+
+  @Option(names = "--time", paramLabel = "TIME",
+      description = "Use the newest backup up to this time, such as 2027-01-31T12:00:00Z (default: the newest).")
+  private @Nullable String time;
+
+  @Option(names = "--to", paramLabel = "NEW",
+      description = "Create this claim, and leave the original alone (default: restore in place).")
+  private @Nullable String into;
+
+  @Option(names = "--node", paramLabel = "NODE",
+      description = "The node that gets the data (default: the volume's, or else the one with the most room).")
+  private @Nullable String node;
+
+  @Option(names = "--backup-volumes-repository", paramLabel = "DIR|URL", converter = VolumeFlags.Base.class,
+      description = "Location of the restic repositories (default: where the backup was saved).")
+  private @Nullable String repository;
+
+  @Option(names = "--config", paramLabel = "FILE", description = "Configuration file with the S3 settings (default:"
+      + " /etc/keelson/config.yaml, unless --kubeconfig is given).")
+  private @Nullable Path config;
+
+  @Mixin
+  private S3Flags s3 = new S3Flags();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (missing ? Stream.of(claim, time, into, node).anyMatch(Objects::nonNull) : claim == null) {
+      throw new ParameterException(requireNonNull(spec).commandLine(),
+          missing ? "--missing cannot be combined with CLAIM, --time, --to or --node" : "give a claim, or --missing");
+    }
+    var volumes = requireNonNull(parent);
+    var until = until();
+    volumes.run(client -> {
+      var restoring = new Restoring(client, s3.or(configured()), Optional.ofNullable(repository), volumes::print);
+      if (claim == null) {
+        new MissingVolumes(restoring, SystemTime.CLOCK).restore();
+      } else {
+        var key = VolumesCommand.claim(claim, "default");
+        restoring.restore(key, until, Optional.ofNullable(into).map(to -> VolumesCommand.claim(to, key.namespace())),
+            node == null ? "" : VolumesCommand.node(node));
+      }
+    });
+    return 0;
+  }
+
+  private Instant until() {
+    try {
+      return time == null ? Instant.MAX : OffsetDateTime.parse(time).toInstant();
+    } catch (DateTimeParseException malformed) {
+      throw new UserError("--time=" + time + " is not a time with a zone: write it as 2027-01-31T12:00:00Z", malformed);
+    }
+  }
+
+  /** This server's credentials must not go to the nodes of another cluster. */
+  private S3Flags configured() {
+    return Optional.ofNullable(config).or(() -> Optional.of(MachineLayout.SYSTEM.config())
+            .filter(usual -> !requireNonNull(parent).namesCluster() && Files.isReadable(usual)))
+        .map(Restoring::s3Settings).orElseGet(S3Flags::new);
+  }
+}

@@ -1,0 +1,175 @@
+package dev.keelson.setup.volumes;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.operations.volume.Transfers;
+import dev.keelson.orchestrator.value.Names;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.serving.log.Logs;
+import dev.keelson.setup.machine.MachineLayout;
+import dev.keelson.setup.status.Target;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** {@code keelson volumes}. The program adds the local cluster, which this module does not know. */
+@Command(
+    name = "volumes",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    subcommands = RestoreVolumeCommand.class,
+    description = {
+        "Lists, moves and restores local volumes.",
+        "Without a subcommand, it lists their claims with node, size, use and last backup."
+    },
+    footer = {"", "Example: sudo keelson volumes move shop/data-db-0 worker-2"})
+public abstract class VolumesCommand implements Callable<Integer> {
+  static final String CLAIM_HELP = "The claim, as NAMESPACE/NAME, or NAME in the namespace default.";
+
+  @Spec
+  private @Nullable CommandSpec spec;
+
+  @Option(names = "--kubeconfig", paramLabel = "FILE", scope = ScopeType.INHERIT,
+      description = "Path to an administrator's kubeconfig file (default: that of this server, or else of \"keelson"
+          + " up\", or else $KUBECONFIG).")
+  private @Nullable Path kubeconfig;
+
+  @Option(names = {"-o", "--output"}, paramLabel = "FORMAT",
+      description = "Format of the list: text or json (default: text).")
+  private String format = "text";
+
+  @FunctionalInterface
+  interface Work {
+    void run(RestClient client) throws IOException, InterruptedException;
+  }
+
+  /** The cluster of {@code keelson up}, if there is one. */
+  protected abstract Optional<Target.Kubeconfigs> localCluster();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (!List.of("text", "json").contains(format)) {
+      throw new ParameterException(command(), "--output must be text or json, not '" + format + "'");
+    }
+    connect(client -> {
+      var listing = Listing.read(client);
+      print(format.equals("json") ? VolumeJson.write(listing).toPrettyString() : listing.text());
+    });
+    return 0;
+  }
+
+  @Command(name = "backups", mixinStandardHelpOptions = true,
+      description = "Lists the backups of a claim, the newest first.")
+  void backups(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim)
+      throws IOException, InterruptedException {
+    var key = claim(claim, "default");
+    run(client -> print(ClaimBackups.of(new Catalog(client).all(), key).text()));
+  }
+
+  @Command(name = "password", mixinStandardHelpOptions = true,
+      description = "Prints the password of the restic repository with a claim's newest backup.")
+  void password(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim)
+      throws IOException, InterruptedException {
+    var key = claim(claim, "default");
+    run(client -> {
+      var catalog = new Catalog(client);
+      print(catalog.password(ClaimBackups.of(catalog.all(), key).until(Instant.MAX).volume()));
+    });
+  }
+
+  @Command(name = "move", mixinStandardHelpOptions = true, description = {
+      "Moves a claim's data to another node.",
+      "Copies while the pods run, stops them for the last pass, and starts them there. Their other local claims move"
+          + " too. If the command is interrupted, the move continues; run it again to follow it."})
+  void move(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim,
+      @Parameters(paramLabel = "NODE", description = "The node that gets the data.") String node)
+      throws IOException, InterruptedException {
+    var key = claim(claim, "default");
+    run(client -> new Moving(client, this::print).move(key, node(node)));
+  }
+
+  @Command(name = "cancel", mixinStandardHelpOptions = true,
+      description = "Cancels a move or restore that has not switched to the new copy yet.")
+  void cancel(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim)
+      throws IOException, InterruptedException {
+    var key = claim(claim, "default");
+    run(client -> new Transfers(client).cancel(key));
+    print("Cancelled the transfer of " + key + "; \"keelson volumes\" shows when it has been undone.");
+  }
+
+  static ObjectKey claim(String text, String namespace) {
+    int slash = text.indexOf('/');
+    var key = new ObjectKey(slash < 0 ? namespace : text.substring(0, slash), text.substring(slash + 1));
+    if (!Names.label(key.namespace()).isEmpty() || !Names.subdomain(key.name()).isEmpty()) {
+      throw new UserError("\"" + text + "\" is not the name of a claim: write it as NAMESPACE/NAME");
+    }
+    return key;
+  }
+
+  static String node(String name) {
+    if (!Names.subdomain(name).isEmpty()) {
+      throw new UserError("\"" + name + "\" is not the name of a node: \"keelson status\" lists them");
+    }
+    return name;
+  }
+
+  boolean namesCluster() {
+    return kubeconfig != null;
+  }
+
+  /** Runs a subcommand. */
+  void run(Work work) throws IOException, InterruptedException {
+    if (!format.equals("text")) {
+      throw new ParameterException(command(), "--output is only for the list of volumes");
+    }
+    connect(work);
+  }
+
+  /** A move takes long, so it is followed through any server that is left. */
+  void connect(Work work) throws IOException, InterruptedException {
+    Logs.start("off", List.of(), false); // the API client logs its retries
+    try (var servers = open(kubeconfig != null ? Target.Kubeconfigs.of(kubeconfig)
+        : Target.find(MachineLayout.SYSTEM, this::localCluster, System.getenv()))) {
+      work.run(new RestClient(servers));
+    }
+  }
+
+  private static ServerRing open(Target target) throws IOException {
+    return switch (target) {
+      case Target.Kubeconfigs cluster -> ServerRing.read(cluster.files(), "keelson");
+      case Target.Server(var installation) -> {
+        var others = new LearnedServers();
+        others.set(installation.knownServers());
+        yield ServerRing.read(List.of(installation.adminKubeconfig()), others, "keelson");
+      }
+      case Target.Node _ -> open(Target.named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a"
+          + " server, so it cannot manage volumes; run the command on a server, or give --kubeconfig")));
+    };
+  }
+
+  void print(String line) {
+    command().getOut().println(line);
+  }
+
+  private CommandLine command() {
+    return requireNonNull(spec).commandLine();
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * {@code keelson volumes}: lists local volumes, and requests and follows their moves and restores, through the API.
+ *
+ * <p>Enter at {@link dev.keelson.setup.volumes.VolumesCommand}. No state: the servers finish what a command has begun.
+ *
+ * <p>Must not know: the steps of a transfer, the files of a volume.
+ */
+@NullMarked
+package dev.keelson.setup.volumes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package dev.keelson.setup.volumes;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.pki.NodeCredentials;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An API with nodes and local volumes in the namespace shop, in which each transfer ends at once. */
+public final class FakeVolumes implements Transport {
+  public final RestClient client = new RestClient(this);
+  public final List<Transfer> transfers = new ArrayList<>();
+  public boolean transfersFail;
+
+  private final Map<String, ObjectNode> objects = new TreeMap<>();
+  private final Map<String, Inventory> inventories = new HashMap<>();
+
+  /** Adds a node that has the data of these claims. */
+  public Node node(String name, boolean isReady, String... claims) {
+    var node = Node.of(Yaml.object("""
+        {metadata: {name: %s, annotations: {%s: 'true', %s: 99000000000 v1}},
+         status: {nodeInfo: {kubeletVersion: v1}, conditions: [{type: Ready, status: '%s'}]}}
+        """.formatted(name, NodeCredentials.VERIFIABLE, LocalStorage.ROOM, isReady ? "True" : "Unknown")));
+    put("nodes", node.tree());
+    inventories.put(name,
+        new Inventory(Stream.of(claims).collect(Collectors.toMap(claim -> "pv-" + claim, _ -> 2048L)), List.of()));
+    return node;
+  }
+
+  void silence(String node) {
+    inventories.remove(node);
+  }
+
+  public void claim(String name, String node) {
+    put("persistentvolumeclaims",
+        Yaml.object("{metadata: {name: %1$s, namespace: shop}, spec: {volumeName: pv-%1$s}}".formatted(name)));
+    put("persistentvolumes", volume(name, node).tree());
+  }
+
+  private static PersistentVolume volume(String claim, String node) {
+    return PersistentVolume.of(Yaml.object("""
+        {metadata: {name: pv-%1$s, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}},
+         spec: {claimRef: {namespace: shop, name: %1$s}, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
+           nodeAffinity: {required: {nodeSelectorTerms: [
+             {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%2$s]}]}]}}}}
+        """.formatted(claim, node)));
+  }
+
+  /** Adds a backup from that day of January 2027. */
+  public void backUp(String claim, int day) {
+    new Catalog(client).add(volume(claim, "n1"),
+        new Copy(claim + day, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false));
+  }
+
+  private void put(String resource, ObjectNode object) {
+    objects.put(resource + "/" + ApiObject.of(object).name(), object);
+  }
+
+  @Override
+  public Answer send(Request request) {
+    var path = request.target().replaceAll("^/api/v1/(namespaces/[^/]+/)?|\\?.*", "");
+    var parts = path.split("/", -1);
+    if (path.endsWith("/proxy/volumes")) {
+      var inventory = inventories.get(parts[1]);
+      return inventory == null ? new Answer(503, Yaml.object("{}")) : new Answer(200, VolumeJson.write(inventory));
+    }
+    if (request.target().contains("?limit")) {
+      var list = Yaml.object("{items: []}");
+      objects.entrySet().stream().filter(each -> each.getKey().startsWith(path + "/"))
+          .forEach(each -> list.withArrayProperty("items").add(each.getValue()));
+      return new Answer(200, list);
+    }
+    if (request.method().equals("GET")) {
+      return new Answer(objects.containsKey(path) ? 200 : 404,
+          objects.getOrDefault(path, Yaml.object("{kind: Status, code: 404, reason: NotFound}")));
+    }
+    var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
+    put(parts[0], parts[0].equals("persistentvolumes") ? finish(PersistentVolume.of(body)).tree() : body);
+    return new Answer(200, body);
+  }
+
+  private PersistentVolume finish(PersistentVolume volume) {
+    var transfer = Transfer.of(volume).orElseThrow();
+    transfers.add(transfer);
+    return transfersFail ? transfer.with(Transfer.Phase.FAILED, "the disk is full").annotate(volume)
+        : transfer.with(Transfer.Phase.DONE, "").annotate(volume(volume.spec().claimRef().name(), transfer.target()));
+  }
+
+  @Override
+  public Flow open(Request request) {
+    throw new UnsupportedOperationException();
+  }
+}
