@@ -7,9 +7,13 @@ import dev.keelson.orchestrator.operations.backup.file.BackupFile;
 import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
+import dev.keelson.setup.machine.Systemctl;
+import dev.keelson.setup.volumes.MissingVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +33,13 @@ import picocli.CommandLine.Spec;
     description = {
         "Restores the cluster on this machine, from a backup or after the loss of the majority.",
         "Makes this machine the cluster's only server, waits until its node is Ready, and prints the command with which"
-            + " the other servers join again. Data that it replaces is moved aside. It is safe to run it again."
+            + " the other servers join again. With a backup, it then restores the local volumes that are missing. Data"
+            + " that it replaces is moved aside. It is safe to run it again."
     },
     footer = {"", SetupFlags.FOOTER, "", "Example: sudo keelson restore BACKUP --token-file=server-token"})
 public final class RestoreCommand implements Callable<Integer> {
+  private static final String REPOSITORY = "backup-volumes-repository";
+
   @Spec
   private @Nullable CommandSpec spec;
 
@@ -57,6 +64,9 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Create files that the backup's settings name outside Keelson's directories.")
   private boolean allowsOutsideFiles;
 
+  @Option(names = "--no-volumes", description = "Do not restore the local volumes whose data is missing.")
+  private boolean noVolumes;
+
   @Mixin
   private S3Flags s3 = new S3Flags();
 
@@ -65,7 +75,16 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Installer.onThisMachine(requireNonNull(spec).commandLine().getOut(), this::run);
+    var out = requireNonNull(spec).commandLine().getOut();
+    Installer.onThisMachine(out, this::run);
+    out.println();
+    // After the loss of the majority, the other machines may come back, with data that is newer than any backup.
+    if (noVolumes || file == null || !new Systemctl().isRunning()) {
+      out.println("To restore the local volumes of lost machines, run \"keelson volumes restore --missing\".");
+    } else {
+      var base = SetupFlags.keys(spec).getOrDefault(REPOSITORY, List.of()).stream().findFirst();
+      MissingVolumes.restoreHere(s3, base.map(new VolumeFlags.Base()::convert), out::println);
+    }
     return 0;
   }
 
@@ -79,7 +98,8 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     var request = flags.request(requireNonNull(spec), Action.RESTORE, Role.FIRST_SERVER, Optional.empty());
     // These flags are settings too, and a server refuses them without a bucket for its own backups.
-    boolean onlyDownloads = file != null && S3Url.isOne(file) && request.flag("backup-s3-url").isEmpty();
+    boolean onlyDownloads = file != null && S3Url.isOne(file) && request.flag("backup-s3-url").isEmpty()
+        && request.flag(REPOSITORY).filter(S3Url::isOne).isEmpty();
     installer.restore(onlyDownloads ? request.without("backup-s3-") : request, this::plan);
   }
 
