@@ -28,7 +28,7 @@ final class NodeRemoval {
           .flatMap(requirement -> requirement.values().stream()).toList();
       if (allowed.equals(List.of(name))) {
         progress.accept("Kept volume " + volume.name() + ", whose data is on " + name
-            + "; pods that use it stay Pending until you delete its claim");
+            + "; pods that use it stay Pending until you restore or delete its claim");
       }
     }
   }

@@ -4,11 +4,13 @@ import dev.keelson.agent.node.RemovedNodes;
 import dev.keelson.base.Spelling;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.setup.status.Servers;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,7 +23,8 @@ import java.util.stream.Stream;
  */
 public record Removal(Servers servers, InstantSource clock, Consumer<String> progress) {
   /** Returns whether there was anything left to remove. */
-  boolean remove(String name, Duration timeout, boolean force) throws InterruptedException {
+  boolean remove(String name, Duration timeout, boolean force, VolumeRescue.Choice volumes)
+      throws IOException, InterruptedException {
     var view = view(servers, "");
     servers.learn(view);
     var client = servers.client(view.url());
@@ -36,6 +39,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     }
     machine.checkQuorum(view.members());
     if (machine.node().isPresent()) {
+      new VolumeRescue(new RestClient(servers.transport(view.url())), progress).run(machine.node().get(), volumes);
       new Drain(client, machine.node().get().name(), clock, progress)
           .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
     }

@@ -4,16 +4,23 @@ import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
+import dev.keelson.setup.machine.Terminal;
 import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,8 +31,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
         "Removes a machine from the cluster, whether it is running or not.",
-        "Evicts its pods, deletes its Node object and, for a server, removes its member from the store. It is safe to"
-            + " run it again."
+        "Offers to move its local volumes, evicts its pods, deletes its Node object and, for a server, removes its"
+            + " member from the store. It is safe to run it again."
     },
     footer = {"", "Example: sudo keelson remove worker-3"})
 public final class RemoveCommand implements Callable<Integer> {
@@ -41,19 +48,55 @@ public final class RemoveCommand implements Callable<Integer> {
           + " is still refused.")
   private boolean force;
 
+  @Option(names = "--move-volumes", paramLabel = "NODE", arity = "0..1", preprocessor = AttachedOnly.class,
+      description = "First move the local volumes to this node, or to any nodes with room (default: ask in a terminal,"
+          + " and otherwise leave them).")
+  private @Nullable String moveTo;
+
+  @Option(names = "--leave-volumes", description = "Leave the data of the local volumes on the machine.")
+  private boolean leavesVolumes;
+
   @Option(names = "--kubeconfig", paramLabel = "FILE",
       description = "Path to an administrator's kubeconfig file (default: that of this server, or else $KUBECONFIG).")
   private @Nullable Path kubeconfig;
 
+  /** In "--move-volumes worker-3", the name is that of the machine to remove. */
+  static final class AttachedOnly implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      if (!"=".equals(info.get("separator"))) {
+        words.push("");
+      }
+      return false;
+    }
+  }
+
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (moveTo != null && leavesVolumes) {
+      throw new UserError("volumes are either moved or left: remove --move-volumes or --leave-volumes");
+    }
     try (var servers = open(kubeconfig != null
         ? Target.Kubeconfigs.of(kubeconfig) : Target.find(MachineLayout.SYSTEM, Optional::empty, System.getenv()))) {
-      boolean found = new Removal(servers, SystemTime.CLOCK, System.out::println).remove(name, timeout, force);
+      boolean found = new Removal(servers, SystemTime.CLOCK, System.out::println)
+          .remove(name, timeout, force, this::volumeTarget);
       System.out.println(name + (found ? " is no longer part of the cluster." : " was already removed.")
           + " If the machine still exists, run \"sudo keelson reset\" on it; it can then join again.");
     }
     return 0;
+  }
+
+  private Optional<String> volumeTarget(boolean canMove) throws IOException {
+    if (moveTo != null || leavesVolumes || !Terminal.isInteractive()) {
+      return Optional.ofNullable(moveTo);
+    }
+    var answer = Terminal.ask(canMove ? "Move the volumes to other nodes, or leave their data behind? [move/leave] "
+        : "The node is not Ready, so its volumes cannot be moved. Type \"leave\" to leave their data behind: ");
+    return switch (answer.toLowerCase(Locale.ROOT)) {
+      case "m", "move" -> Optional.of("");
+      case "l", "leave" -> Optional.empty();
+      default -> throw new UserError("nothing was changed; give --move-volumes or --leave-volumes");
+    };
   }
 
   private static Servers open(Target target) throws IOException {

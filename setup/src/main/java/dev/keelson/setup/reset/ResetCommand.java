@@ -5,12 +5,9 @@ import dev.keelson.base.UserError;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.MachineLock;
 import dev.keelson.setup.machine.Systemctl;
+import dev.keelson.setup.machine.Terminal;
 import dev.keelson.setup.status.Installation;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -44,7 +41,7 @@ public final class ResetCommand implements Callable<Integer> {
         System.out.println("Nothing to reset: this machine is neither a server nor a node.");
         return 0;
       }
-      if (!confirmed && isInteractive()) {
+      if (!confirmed && Terminal.isInteractive()) {
         confirm(reset);
       }
       try {
@@ -66,22 +63,11 @@ public final class ResetCommand implements Callable<Integer> {
     }
   }
 
-  /** Only the input counts: the output may go through a pipe while somebody watches. */
-  private static boolean isInteractive() {
-    try {
-      return Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString().matches("/dev/(pts/.*|tty.*|console)");
-    } catch (IOException closed) {
-      return false;
-    }
-  }
-
   private static void confirm(Reset reset) throws IOException {
-    System.err.print("This stops all pods on this machine, and deletes their local volumes and Keelson's files in "
-        + reset.directories().stream().map(Path::toString).collect(Collectors.joining(", "))
+    var answer = Terminal.ask("This stops all pods on this machine, and deletes their local volumes and Keelson's"
+        + " files in " + reset.directories().stream().map(Path::toString).collect(Collectors.joining(", "))
         + ".\nIf it is the last server, the cluster is lost. Continue? [y/N] ");
-    System.err.flush();
-    var answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-    if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+    if (!answer.matches("(?i)y|yes")) {
       throw new UserError("nothing was changed; answer \"y\", or give --yes");
     }
   }
