@@ -132,7 +132,9 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
         return false;
       }
       try {
-        channel.read();
+        if (arrived.isEmpty()) { // With TLS, one read delivers several pieces.
+          channel.read();
+        }
         piece = arrived.take();
         next = 0;
         over = piece.length == 0;
