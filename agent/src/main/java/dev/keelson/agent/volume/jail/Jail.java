@@ -1,0 +1,97 @@
+package dev.keelson.agent.volume.jail;
+
+import dev.keelson.base.file.SearchPath;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Runs programs under bubblewrap, at low priority, so that no link or device in a volume leads to the host's data.
+ * They keep the network, and root's capabilities, which owners and {@code trusted.*} attributes require.
+ */
+public final class Jail {
+  private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
+  private static final List<String> READABLE = List.of("/usr", "/bin", "/lib", "/lib64", "/etc/ld.so.cache",
+      "/etc/resolv.conf", "/etc/hosts", "/etc/nsswitch.conf", "/etc/ssl/certs", "/etc/pki/tls/certs",
+      "/etc/pki/ca-trust", "/etc/ca-certificates", "/var/lib/ca-certificates");
+  private static final int KILL_ATTEMPTS = 100;
+  private static final Duration KILL_PAUSE = Duration.ofMillis(100);
+
+  /** Starts a program of the agent's PATH. It inherits no environment, and dies with the agent. */
+  public Process start(List<Bind> binds, Map<String, String> environment, List<String> command)
+      throws IOException, InterruptedException {
+    var program = find(command.getFirst());
+    var inside = "/program/" + program.getFileName();
+    var words = new ArrayList<>(List.of(find("nice").toString(), "-n10", find("ionice").toString(), "-t", "-c2", "-n7",
+        find("bwrap").toString(), "--die-with-parent", "--new-session", "--unshare-pid", "--unshare-ipc",
+        "--cap-add", "ALL", "--dev-bind", "/dev/null", "/dev/null", "--tmpfs", "/tmp",
+        "--ro-bind", program.toString(), inside));
+    READABLE.forEach(path -> words.addAll(List.of("--ro-bind-try", path, path)));
+    for (var bind : binds) {
+      words.addAll(List.of(bind.writable() ? "--bind" : "--ro-bind", bind.host().toString(), bind.inside()));
+    }
+    words.addAll(List.of("--remount-ro", "/", "--chdir", "/", "--", inside));
+    words.addAll(command.subList(1, command.size()));
+    var builder = new ProcessBuilder(words);
+    builder.environment().clear();
+    builder.environment().putAll(Map.of("PATH", SYSTEM_PATH, "HOME", "/tmp"));
+    builder.environment().putAll(environment);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    return launch(builder);
+  }
+
+  /** The path of a program, or an error that names its package. */
+  public static Path find(String program) throws IOException {
+    return SearchPath.find(program, System.getenv().getOrDefault("PATH", SYSTEM_PATH)).orElseThrow(() ->
+        new IOException(program + " is not installed on the node; install the package " + switch (program) {
+          case "bwrap" -> "bubblewrap";
+          case "ionice" -> "util-linux";
+          case "nice", "cp" -> "coreutils";
+          default -> program;
+        }));
+  }
+
+  /** The parent-death signal comes when the starting thread exits, so that thread waits for the process. */
+  private static Process launch(ProcessBuilder builder) throws IOException {
+    var started = new CompletableFuture<Process>();
+    Thread.ofPlatform().name("jail").daemon().start(() -> {
+      try {
+        var process = builder.start();
+        started.complete(process);
+        process.waitFor();
+      } catch (IOException | InterruptedException | RuntimeException | Error failed) {
+        started.completeExceptionally(failed);
+      }
+    });
+    try {
+      return started.join();
+    } catch (CompletionException failed) {
+      throw new IOException("failed to start bubblewrap: " + failed.getMessage(), failed);
+    }
+  }
+
+  /** Kills all processes of a jail, and waits up to ten seconds for them, even if this thread is interrupted. */
+  public static void kill(Process jail) {
+    boolean interrupted = false;
+    for (int i = 0; i < KILL_ATTEMPTS && jail.isAlive(); i++) {
+      // The child is the init of the PID namespace. It exits last, and bubblewrap after it.
+      jail.children().forEach(ProcessHandle::destroyForcibly);
+      try {
+        var _ = jail.waitFor(KILL_PAUSE);
+      } catch (InterruptedException _) {
+        interrupted = true;
+      }
+    }
+    jail.toHandle().destroyForcibly();
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

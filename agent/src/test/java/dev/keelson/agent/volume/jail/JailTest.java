@@ -1,0 +1,58 @@
+package dev.keelson.agent.volume.jail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.keelson.agent.linux.Privilege;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.base.file.SearchPath;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+final class JailTest {
+  @TempDir
+  private Path directory = Path.of("");
+
+  private Process start(String script) throws Exception {
+    assumeTrue(Privilege.mounts() && SearchPath.find("bwrap", "/usr/bin").isPresent(), "needs root and bubblewrap");
+    var data = Files.createDirectory(directory.resolve("data"));
+    Files.writeString(data.resolve("file"), "inside\n");
+    Files.createSymbolicLink(data.resolve("link"), Files.writeString(directory.resolve("other"), "outside\n"));
+    Tools.HERE.run("mknod", data.resolve("null").toString(), "c", "1", "3");
+    return new Jail().start(List.of(new Bind(data, "/data", false)), Map.of("A", "given"), List.of("sh", "-c", script));
+  }
+
+  @Test
+  void links_and_devices_lead_nowhere_and_sources_are_read_only() throws Exception {
+    var jail = start("cd /data; cat file link; cat null && echo device; touch file && echo written; echo $A");
+    assertEquals("inside\ngiven\n", new String(jail.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void a_kill_leaves_no_process() throws Exception {
+    var jail = start("sleep 600 & echo; wait");
+    assertEquals('\n', jail.getInputStream().read());
+    var processes = jail.descendants().toList();
+    assertEquals(3, processes.size());
+    Jail.kill(jail);
+    assertEquals(List.of(), processes.stream().filter(ProcessHandle::isAlive).toList());
+  }
+
+  @Test
+  void a_missing_program_and_a_full_disk_get_a_remedy() {
+    assertEquals("no-restic is not installed on the node; install the package no-restic",
+        assertThrows(IOException.class, () -> Jail.find("no-restic")).getMessage());
+    assertTrue(assertThrows(IOException.class, () -> WriteGuard.requireRoom(directory, Long.MAX_VALUE))
+        .toString().endsWith("free some space and try again"));
+  }
+}
