@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,6 +114,12 @@ public final class PodNode implements AutoCloseable {
   /** The pods that have not terminated, without their current status. Blocks. */
   public List<Pod> activePods() {
     return ask(pods -> pods.pods().stream().filter(pod -> !pod.run().hasEnded()).map(RuntimePod::pod).toList());
+  }
+
+  /** The ids of a pod's running containers, by their names. Blocks. */
+  public Map<String, String> runningContainers(String uid) {
+    return ask(pods -> pods.pods().stream().filter(pod -> pod.uid().equals(uid)).flatMap(pod -> pod.running().stream())
+        .collect(Collectors.toMap(running -> running.spec().name(), RuntimeContainer.Running::id)));
   }
 
   /** Ends a pod that the node cannot keep. It gets its own grace period, but at most {@code graceMax}. */

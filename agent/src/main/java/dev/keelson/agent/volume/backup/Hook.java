@@ -1,0 +1,102 @@
+package dev.keelson.agent.volume.backup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.base.GoDuration;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A command that Velero's annotations on a pod ask for, before or after a backup.
+ *
+ * @param title names the hook and its pod in messages
+ * @param containerId empty if the container is not running
+ * @param required whether its failure fails the backup
+ */
+record Hook(String title, String containerId, List<String> command, long timeoutMillis, boolean required) {
+  private static final String PREFIX = "hook.backup.velero.io/";
+  private static final String DEFAULT_TIMEOUT = "30s";
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern ONLY_FSFREEZE = Pattern.compile("((\\S*/)?\\w*sh -c )?(\\S*/)?fsfreeze [\\w ./-]+");
+
+  /**
+   * Empty if there is nothing to run.
+   *
+   * @param phase {@code pre} or {@code post}
+   * @param containers the ids of the running containers, by their names
+   */
+  static Optional<Hook> of(Pod pod, String phase, Map<String, String> containers) throws IOException {
+    // Annotations without a phase are Velero's older form of the pre hook.
+    boolean older = phase.equals("pre") && pod.annotation("pre." + PREFIX + "command").isEmpty();
+    var prefix = older ? PREFIX : phase + "." + PREFIX;
+    if (pod.annotation(prefix + "command").isEmpty() || containers.isEmpty()) {
+      return Optional.empty();
+    }
+    var command = command(pod.annotation(prefix + "command"))
+        .orElseThrow(() -> invalid(pod, prefix + "command", "a program or a JSON array of strings"));
+    // fsfreeze would stop the node's own disk, and the pause already keeps the volume still. Unfreezing is needed
+    // only after a pre hook that does run.
+    if (ONLY_FSFREEZE.matcher(String.join(" ", command)).matches()
+        && (phase.equals("pre") || of(pod, "pre", containers).isEmpty())) {
+      return Optional.empty();
+    }
+    var timeout = GoDuration.find(annotation(pod, prefix + "timeout", DEFAULT_TIMEOUT))
+        .filter(time -> time.toMillis() > 0)
+        .orElseThrow(() -> invalid(pod, prefix + "timeout", "a positive duration such as 30s"));
+    var onError = annotation(pod, prefix + "on-error", "Fail");
+    if (!onError.equals("Fail") && !onError.equals("Continue")) {
+      throw invalid(pod, prefix + "on-error", "Fail or Continue");
+    }
+    var container = annotation(pod, prefix + "container", pod.spec().containers().getFirst().name());
+    return Optional.of(new Hook("the %s hook in container %s of pod %s".formatted(phase, container, name(pod)),
+        containers.getOrDefault(container, ""), command, timeout.toMillis(), onError.equals("Fail")));
+  }
+
+  private static Optional<List<String>> command(String text) {
+    if (!text.strip().startsWith("[")) {
+      return Optional.of(List.of(text));
+    }
+    try {
+      var words = Arrays.asList(JSON.readValue(text, String[].class));
+      return words.isEmpty() || words.contains(null) ? Optional.empty() : Optional.of(words);
+    } catch (JsonProcessingException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static String annotation(Pod pod, String key, String otherwise) {
+    return pod.annotation(key).isEmpty() ? otherwise : pod.annotation(key);
+  }
+
+  private static IOException invalid(Pod pod, String key, String expected) {
+    return new IOException("the annotation %s of pod %s is invalid; set it to %s".formatted(key, name(pod), expected));
+  }
+
+  private static String name(Pod pod) {
+    return pod.namespace() + "/" + pod.name();
+  }
+
+  /** Returns what went wrong, if anything. */
+  Optional<String> run(Commands commands) throws InterruptedException {
+    if (containerId.isEmpty()) {
+      return Optional.of(title + " failed: the container is not running");
+    }
+    try {
+      var result = commands.run(containerId, command, Duration.ofMillis(timeoutMillis));
+      return result.exitCode() == 0 ? Optional.empty() : Optional.of(title + " exited with code " + result.exitCode()
+          + (result.output().isBlank() ? "" : ": " + Exit.brief(result.output())));
+    } catch (IOException failed) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return Optional.of(title + " failed: " + Exit.brief(String.valueOf(failed.getMessage())));
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.keelson.agent.volume.backup;
+
+import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.io.Closeable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** What a backup needs of the node's pods. */
+public interface PodControl {
+  /** The pods that have not terminated. */
+  List<Pod> active();
+
+  /** The directory of a pod's cgroup, which need not exist. */
+  Path cgroup(Pod pod);
+
+  /** The ids of a pod's running containers, by their names. */
+  Map<String, String> containers(Pod pod);
+
+  Commands commands();
+
+  /** Until the result is closed. */
+  Closeable suspendProbes(Pod pod);
+}

@@ -1,0 +1,245 @@
+package dev.keelson.agent.volume.backup;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.keelson.agent.volume.jail.Bind;
+import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.agent.volume.jail.WriteGuard;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs restic, in a jail, on the repository of one volume. */
+final class Restic {
+  private static final String S3 = "s3://";
+  private static final String DATA = "/data";
+  /** restic 0.14 reports only the first eight digits of a new snapshot's id. */
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{8,64}");
+  /** Newer versions retry an unreachable bucket for a quarter of an hour. */
+  private static final int CONNECT_SECONDS = 60;
+  private static final int KIB = 1_024;
+
+  private final Jail jail;
+  private final Path work;
+  private final long bandwidth;
+  private final Repository repository;
+  private final String password;
+  private final String location;
+
+  /** @param complete false if files vanished or could not be read */
+  record Snapshot(String id, boolean complete) {}
+
+  /** A line of {@code --json}. */
+  record Report(@JsonProperty("percent_done") double done, @JsonProperty("snapshot_id") String snapshot) {}
+
+  /** @param work a directory for the cache, which the caller deletes */
+  Restic(Jail jail, Path work, long bandwidth, Repository repository, Item item) throws IOException {
+    this.jail = jail;
+    this.work = work;
+    this.bandwidth = bandwidth;
+    this.repository = repository;
+    this.password = item.password();
+    this.location = repository.base() + "/" + (item.origin().isEmpty() ? item.volume() : item.origin());
+    if (!item.snapshots().stream().allMatch(ID.asMatchPredicate())) {
+      throw new IOException("a snapshot id of volume " + item.volume() + " is malformed; correct it in the ConfigMap"
+          + " kube-system/keelson-volume-" + item.volume());
+    }
+    var base = repository.base();
+    if (!base.startsWith(S3) && !(base.startsWith("/") && Files.isDirectory(Path.of(base)))) {
+      throw new IOException("the directory " + base + " does not exist on this node; create or mount it");
+    }
+  }
+
+  /** Empty for S3. */
+  Optional<Path> directory() {
+    return location.startsWith(S3) ? Optional.empty() : Optional.of(Path.of(location));
+  }
+
+  /** Those of the ids that the repository has, in their order; empty if there is no repository. */
+  Optional<List<String>> existing(List<String> ids) throws IOException, InterruptedException {
+    var all = directory().isPresent() ? listDirectory() : listBucket();
+    return all.map(found -> ids.stream().filter(id -> found.stream().anyMatch(each -> each.startsWith(id))).toList());
+  }
+
+  /** Without restic, each start of which spends a fraction of a second on deriving the key. */
+  private Optional<List<String>> listDirectory() throws IOException {
+    List<String> ids;
+    try (var files = Files.list(Path.of(location, "snapshots"))) {
+      ids = files.map(file -> file.getFileName().toString()).filter(ID.asMatchPredicate()).toList();
+    } catch (NoSuchFileException absent) {
+      ids = List.of();
+    }
+    return ids.isEmpty() && Files.notExists(Path.of(location, "config")) ? Optional.empty() : Optional.of(ids);
+  }
+
+  private Optional<List<String>> listBucket() throws IOException, InterruptedException {
+    var ids = new ArrayList<String>();
+    var process = start(List.of(), false, List.of("list", "snapshots"));
+    var inTime = process.onExit().orTimeout(CONNECT_SECONDS, TimeUnit.SECONDS);
+    var _ = inTime.whenCompleteAsync((_, _) -> Jail.kill(process));
+    var exit = Exit.await(process, ids::add);
+    if (exit.code() == 0) {
+      return Optional.of(ids);
+    }
+    if (ResticErrors.isAbsent(exit)) {
+      return Optional.empty();
+    }
+    throw inTime.isCompletedExceptionally() && exit.errors().isBlank()
+        ? ResticErrors.unreachable(location, "no response in " + CONNECT_SECONDS + " s")
+        : ResticErrors.explain(exit, location);
+  }
+
+  /** Creates the repository, which must be absent. */
+  void init() throws IOException, InterruptedException {
+    if (directory().isPresent()) {
+      WriteGuard.requireRoom(Path.of(repository.base()), 0);
+      var _ = Jail.find("restic"); // without restic, no directory is left behind
+      Files.createDirectories(Path.of(location));
+    }
+    check(write(List.of(), List.of("init"), Optional.empty(), _ -> { }));
+  }
+
+  /**
+   * Saves a snapshot. Without a parent it reads every file: restic would choose the newest snapshot, which may be the
+   * live pass of a failed backup.
+   *
+   * @param live whether files may vanish meanwhile
+   */
+  Snapshot backup(Path data, Optional<String> parent, boolean live, Consumer<String> percent)
+      throws IOException, InterruptedException {
+    var ids = new ArrayList<String>();
+    var exit = write(List.of(new Bind(data, DATA, false)),
+        List.of("backup", "--json", "--host=keelson", parent.map(id -> "--parent=" + id).orElse("--force"), DATA),
+        directory(), line -> report(line, percent, ids::add));
+    if (ids.isEmpty() || !(exit.code() == 0 || (live && exit.code() == ResticErrors.INCOMPLETE))) {
+      throw ResticErrors.explain(exit, location);
+    }
+    return new Snapshot(ids.getLast(), exit.code() == 0);
+  }
+
+  /** Also works on a disk that is nearly full, because pruning is the way to get room. */
+  void forget(List<String> ids, boolean prune) throws IOException, InterruptedException {
+    if (!ids.isEmpty()) {
+      var arguments = Stream.concat(Stream.of("forget", "--prune=" + prune), ids.stream()).toList();
+      check(write(List.of(), arguments, Optional.empty(), _ -> { }));
+    }
+  }
+
+  /** Restores the first of the snapshots that exists, and returns its id. */
+  String restore(List<String> candidates, Path data, Consumer<String> percent)
+      throws IOException, InterruptedException {
+    var id = existing(candidates).flatMap(ids -> ids.stream().findFirst()).orElseThrow(() -> new IOException(location
+        + " has none of the volume's snapshots; copy the repository there, or set --backup-volumes-repository"));
+    var arguments = new ArrayList<>(List.of("restore", id, "--json", "--target=/"));
+    if (read("restore", "--help").contains("--sparse")) {
+      arguments.add("--sparse");
+    }
+    var process = start(List.of(new Bind(data, DATA, true)), false, arguments);
+    check(Exit.await(process, line -> report(line, percent, _ -> { })));
+    return id;
+  }
+
+  private static void report(String line, Consumer<String> percent, Consumer<String> snapshot) {
+    try {
+      var report = VolumeJson.parse(line, Report.class);
+      if (!report.snapshot().isEmpty()) {
+        snapshot.accept(report.snapshot());
+      } else if (report.done() > 0) {
+        percent.accept(Math.min(100, (int) (100 * report.done())) + "%");
+      }
+    } catch (IllegalArgumentException _) {
+      // Older versions print plain text too.
+    }
+  }
+
+  /** @param growing a directory whose disk must not fill up */
+  private Exit write(List<Bind> binds, List<String> arguments, Optional<Path> growing, Consumer<String> output)
+      throws IOException, InterruptedException {
+    var exit = writeOnce(binds, arguments, growing, output);
+    return ResticErrors.isLocked(exit) && unlock() ? writeOnce(binds, arguments, growing, output) : exit;
+  }
+
+  private Exit writeOnce(List<Bind> binds, List<String> arguments, Optional<Path> growing, Consumer<String> output)
+      throws IOException, InterruptedException {
+    if (growing.isEmpty()) {
+      return Exit.await(start(binds, true, arguments), output);
+    }
+    WriteGuard.requireRoom(growing.get(), 0);
+    var process = start(binds, true, arguments);
+    var full = new AtomicBoolean();
+    try (var _ = WriteGuard.start(growing.get(), () -> {
+      full.set(true);
+      Jail.kill(process);
+    })) {
+      var exit = Exit.await(process, output);
+      if (full.get()) {
+        throw WriteGuard.full(growing.get());
+      }
+      return exit;
+    }
+  }
+
+  /** Removes the locks if all are stale, and returns whether they were. */
+  private boolean unlock() throws IOException, InterruptedException {
+    for (var id : read("list", "locks").lines().filter(ID.asMatchPredicate()).toList()) {
+      if (!VolumeJson.parse(read("cat", "lock", id), ResticLock.class).isStale()) {
+        return false;
+      }
+    }
+    check(writeOnce(List.of(), List.of("unlock", "--remove-all"), Optional.empty(), _ -> { }));
+    return true;
+  }
+
+  private String read(String... arguments) throws IOException, InterruptedException {
+    var lines = new ArrayList<String>();
+    check(Exit.await(start(List.of(), false, List.of(arguments)), lines::add));
+    return String.join("\n", lines);
+  }
+
+  private void check(Exit exit) throws IOException {
+    if (exit.code() != 0) {
+      throw ResticErrors.explain(exit, location);
+    }
+  }
+
+  /** Readers take no lock, so neither a read-only repository nor the lock of a lost machine stops a restore. */
+  private Process start(List<Bind> data, boolean writes, List<String> arguments)
+      throws IOException, InterruptedException {
+    var binds = new ArrayList<>(data);
+    var environment = new HashMap<>(repository.environment());
+    environment.keySet().removeIf(name -> !name.startsWith("AWS_")); // others can make restic run programs
+    environment.put("RESTIC_PASSWORD", password);
+    environment.put("RESTIC_PROGRESS_FPS", "1");
+    long limit = Math.ceilDiv(bandwidth, KIB);
+    var command = new ArrayList<>(
+        List.of("restic", "--limit-upload=" + limit, "--limit-download=" + limit, "--no-lock=" + !writes));
+    if (directory().isPresent()) {
+      binds.add(new Bind(Path.of(location), "/repository", writes));
+      command.addAll(List.of("--repo=/repository", "--no-cache"));
+    } else {
+      binds.add(new Bind(Files.createDirectories(work), "/cache", true));
+      environment.put("AWS_DEFAULT_REGION", repository.region());
+      command.add("--repo=s3:" + repository.endpoint() + "/" + location.substring(S3.length()));
+      command.add("--cache-dir=/cache");
+      if (!repository.caPem().isEmpty()) {
+        AtomicFile.writePublic(work.resolve("ca.pem"), repository.caPem());
+        command.add("--cacert=/cache/ca.pem");
+      }
+    }
+    command.addAll(arguments);
+    return jail.start(binds, environment, command);
+  }
+}
