@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * The disk usage of claims. Counting files can take minutes, so a scrape gets the last result and starts the next count
  * in the background. Without scrapes, nothing is counted. Any thread.
  */
-final class ClaimUsage {
+public final class ClaimUsage {
   private static final Logger LOG = LoggerFactory.getLogger(ClaimUsage.class);
 
   /** Kubelet's period for volume statistics. */
@@ -34,13 +34,13 @@ final class ClaimUsage {
   /** When the next count may start; {@link Instant#MAX} while one runs. */
   private Instant due = Instant.MIN;
 
-  ClaimUsage(InstantSource clock, Executor executor) {
+  public ClaimUsage(InstantSource clock, Executor executor) {
     this.clock = clock;
     this.executor = executor;
   }
 
   /** The last results for these directories; all others are forgotten. */
-  synchronized Map<Path, Footprint> of(Set<Path> directories) {
+  public synchronized Map<Path, Footprint> of(Set<Path> directories) {
     if (!directories.isEmpty() && !clock.instant().isBefore(due)) {
       due = Instant.MAX;
       executor.execute(() -> count(directories));

@@ -1,0 +1,162 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.agent.volume.home.Gate;
+import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.jail.WriteGuard;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.FileSync;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The directories of a volume's copies. Each change of role is one durable rename, under the volume's job lock. */
+record Copies(Homes homes, Gate gate, Surroundings node) {
+  private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
+  private static final String REPLACED = ".replaced";
+
+  Path path(Spare spare) {
+    return homes.directory().resolve(spare.role().directory).resolve(spare.fileName());
+  }
+
+  boolean has(Spare spare) {
+    return Files.isDirectory(path(spare));
+  }
+
+  boolean hasHome(String volume) {
+    return Files.isDirectory(homes.home(volume));
+  }
+
+  List<String> volumes() throws IOException {
+    return names("").stream().filter(name -> JobRules.isLabel(name) && hasHome(name)).toList();
+  }
+
+  List<Spare> spares() throws IOException {
+    var spares = new ArrayList<Spare>();
+    for (var role : Spare.Role.values()) {
+      names(role.directory).forEach(name -> Spare.parse(name, role).ifPresent(spares::add));
+    }
+    return spares;
+  }
+
+  List<String> replaced() throws IOException {
+    return names(REPLACED).stream().map(name -> homes.directory().resolve(REPLACED, name).toString()).toList();
+  }
+
+  private List<String> names(String below) throws IOException {
+    var directory = homes.directory().resolve(below);
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (var entries = Files.list(directory)) {
+      return entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
+    }
+  }
+
+  /** Creates an empty partial copy in place of any incoming one, and returns the directory of its data. */
+  Path begin(Spare incoming, Item item) throws IOException, InterruptedException {
+    delete(incoming);
+    WriteGuard.requireRoom(homes.directory(), 0);
+    var partial = path(incoming.as(Spare.Role.PARTIAL));
+    createParent(partial);
+    homes.create(partial, item.bytes(), item.sized());
+    return homes.open(partial, item.sized());
+  }
+
+  /** Turns the partial copy into the incoming one. */
+  void finish(Spare incoming) throws IOException {
+    rename(path(incoming.as(Spare.Role.PARTIAL)), path(incoming));
+  }
+
+  /** Takes the home out of the reach of pods, or returns the pods that still use it. */
+  List<Pod> seal(Spare held) throws IOException, InterruptedException {
+    try (var _ = gate.block(held.volume())) {
+      if (!hasHome(held.volume())) {
+        return List.of();
+      }
+      var users = gate.users(held.volume(), node.activePods());
+      if (users.isEmpty()) {
+        rename(homes.home(held.volume()), path(held));
+      }
+      return users;
+    }
+  }
+
+  /** Makes a copy the one that pods use, unless that has happened. */
+  void activate(Spare spare) throws IOException, InterruptedException {
+    if (has(spare)) {
+      setHomeAside(spare.volume(), spare.transfer());
+      rename(path(spare), homes.home(spare.volume()));
+    } else if (!hasHome(spare.volume())) {
+      throw new IOException("the new copy " + path(spare) + " is missing; use \"keelson volumes restore\"");
+    }
+  }
+
+  void cleanUp(String volume, CleanupPlan plan) throws IOException, InterruptedException {
+    // Held copies first: pods wait for them, and a deletion can take minutes.
+    for (var spare : spares().reversed()) {
+      if (spare.volume().equals(volume)) {
+        switch (plan.of(spare, hasHome(volume))) {
+          case DELETE -> delete(spare);
+          case PUT_BACK -> activate(spare);
+          case SET_ASIDE ->
+              setAside(path(spare), spare.fileName() + (spare.role() == Spare.Role.HELD ? "" : ".incoming"));
+        }
+      }
+    }
+    if (plan.hasLeft()) {
+      setHomeAside(volume, plan.last().map(Transfer::id).filter(JobRules::isLabel).orElse("left"));
+    }
+  }
+
+  private void setHomeAside(String volume, String transfer) throws IOException, InterruptedException {
+    try (var _ = gate.block(volume)) {
+      if (hasHome(volume)) {
+        var users = gate.users(volume, node.activePods());
+        if (!users.isEmpty()) {
+          throw new IOException("pod " + users.getFirst().name() + " uses an old copy of " + volume + "; delete it");
+        }
+        setAside(homes.home(volume), volume + "." + transfer);
+      }
+    }
+  }
+
+  private void setAside(Path copy, String name) throws IOException, InterruptedException {
+    var place = homes.directory().resolve(REPLACED, name);
+    for (int i = 2; Files.exists(place); i++) {
+      place = place.resolveSibling(name + "." + i);
+    }
+    homes.unmount(copy);
+    rename(copy, place);
+    LOG.info("Set a copy of a volume aside as {}; delete it when you no longer need it", place);
+  }
+
+  /** Renames it first, so that a half-deleted copy is never taken for a complete one. */
+  void delete(Spare spare) throws IOException, InterruptedException {
+    var partial = spare.as(Spare.Role.PARTIAL);
+    if (has(partial)) {
+      homes.delete(path(partial));
+    }
+    if (has(spare)) {
+      rename(path(spare), path(partial));
+      homes.delete(path(partial));
+    }
+  }
+
+  private void rename(Path from, Path to) throws IOException {
+    createParent(to);
+    AtomicFile.commit(from, to);
+    FileSync.sync(from.resolveSibling(""));
+  }
+
+  private void createParent(Path copy) throws IOException {
+    Files.createDirectories(copy.resolveSibling(""));
+    FileSync.sync(homes.directory());
+  }
+}

@@ -1,0 +1,145 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobState;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The running and recent jobs. A job that nobody polls is cancelled, because its server has gone. */
+final class JobTable {
+  private static final Logger LOG = LoggerFactory.getLogger(JobTable.class);
+  static final int JOBS_MAX = 256;
+  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+
+  /** Runs a job, and returns its results. */
+  interface Runner {
+    Map<String, String> run(Job job, Consumer<String> progress) throws IOException, InterruptedException;
+  }
+
+  private final Runner runner;
+  private final InstantSource clock;
+  /** The least recently polled first. */
+  private final Map<String, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Does not refer to its job, whose credentials must not outlive it. */
+  private static final class Run {
+    final CountDownLatch finished = new CountDownLatch(1);
+    /** The transfer whose abort cancels this job. */
+    final String transfer;
+    volatile JobState state = running("starting");
+    volatile Instant polled = Instant.EPOCH;
+    private @Nullable Thread thread;
+
+    Run(String transfer) {
+      this.transfer = transfer;
+    }
+
+    synchronized void start(Runnable work) {
+      thread = Thread.ofPlatform().name("volume job").daemon().start(work);
+    }
+
+    /** Only once, so that the job can clean up. */
+    synchronized void cancel() {
+      if (thread != null) {
+        thread.interrupt();
+        thread = null;
+      }
+    }
+
+    synchronized void finish(JobState result) {
+      thread = null;
+      state = result;
+      finished.countDown();
+    }
+  }
+
+  JobTable(Runner runner, InstantSource clock) {
+    this.runner = runner;
+    this.clock = clock;
+  }
+
+  /** A failure is reported once, so that the same request then tries again. */
+  JobState poll(Job job) throws InterruptedException {
+    var run = findOrStart(job);
+    var _ = run.finished.await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+    var state = run.state;
+    if (state.state() == JobState.State.FAILED) {
+      synchronized (this) {
+        runs.remove(job.id(), run);
+      }
+    }
+    return state;
+  }
+
+  private synchronized Run findOrStart(Job job) {
+    var known = runs.get(job.id());
+    if (known != null) {
+      known.polled = clock.instant();
+      return known;
+    }
+    if (runs.size() == JOBS_MAX) {
+      runs.values().remove(runs.values().stream().filter(each -> each.finished.getCount() == 0).findFirst()
+          .orElseThrow(() -> new Refusal(Reason.TOO_MANY_REQUESTS,
+              "the node already has " + JOBS_MAX + " volume jobs; try again later")));
+    }
+    var run = new Run(job.kind() == Job.Kind.ABORT || job.kind() == Job.Kind.RETIRE ? "" : job.transfer());
+    run.polled = clock.instant();
+    run.start(() -> run.finish(execute(job, run)));
+    runs.put(job.id(), run);
+    Thread.ofVirtual().name("volume job timer").start(() -> supervise(run));
+    return run;
+  }
+
+  private JobState execute(Job job, Run run) {
+    String cause;
+    try {
+      return new JobState(JobState.State.DONE, "", runner.run(job, text -> run.state = running(text)));
+    } catch (InterruptedException _) {
+      cause = "the job was cancelled; run the command again";
+    } catch (IOException | Refusal failed) {
+      cause = String.valueOf(failed.getMessage());
+    } catch (RuntimeException | Error broken) {
+      LOG.error("Unexpected error in volume job {}", job.id(), broken);
+      cause = broken + "; see the agent's log";
+    }
+    LOG.warn("Job {} for the volumes {} failed: {}", job.kind(), job.items(), cause);
+    return new JobState(JobState.State.FAILED, cause, Map.of());
+  }
+
+  private void supervise(Run run) {
+    try {
+      while (!run.finished.await(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (clock.instant().isAfter(run.polled.plus(SILENCE_MAX))) {
+          run.cancel();
+        }
+      }
+    } catch (InterruptedException _) {
+      run.cancel();
+    }
+  }
+
+  synchronized void cancel(String transfer) {
+    runs.values().stream().filter(run -> !transfer.isEmpty() && run.transfer.equals(transfer)).forEach(Run::cancel);
+  }
+
+  synchronized void cancelAll() {
+    runs.values().forEach(Run::cancel);
+  }
+
+  private static JobState running(String progress) {
+    return new JobState(JobState.State.RUNNING, progress, Map.of());
+  }
+}

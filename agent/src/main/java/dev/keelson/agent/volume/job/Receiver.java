@@ -1,0 +1,109 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.agent.volume.jail.Bind;
+import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.agent.volume.jail.WriteGuard;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.volume.data.Job;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The target's side of a move: an rsync daemon for each stream, whose only module is the incoming copy. */
+final class Receiver {
+  private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
+  /** Without the chroot, the daemon would rewrite symbolic links that point out of the module. */
+  private static final String CONFIGURATION = """
+      log file = /dev/null
+      reverse lookup = no
+      [data]
+      path = /data
+      use chroot = yes
+      munge symlinks = no
+      numeric ids = yes
+      uid = 0
+      gid = 0
+      read only = no
+      write only = yes
+      """;
+
+  private final Jail jail;
+  private final Path volumes;
+  private final Path data;
+  private final String transfer;
+  private final byte[] token;
+  private @Nullable Rsync last;
+  private boolean isRevoked;
+
+  Receiver(Jail jail, Path volumes, Path data, Job job) {
+    this.jail = jail;
+    this.volumes = volumes;
+    this.data = data;
+    this.transfer = job.transfer();
+    this.token = job.peer().token().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Checks for the programs, and writes the daemon's configuration. */
+  static synchronized void prepare(Path volumes) throws IOException {
+    Jail.find("rsync");
+    Jail.find("bwrap");
+    var file = configuration(volumes);
+    if (!Files.exists(file) || !Files.readString(file).equals(CONFIGURATION)) {
+      AtomicFile.writePublic(file, CONFIGURATION);
+    }
+  }
+
+  private static Path configuration(Path volumes) {
+    return volumes.resolve(".rsyncd.conf");
+  }
+
+  synchronized boolean accepts(String id, String offered) {
+    return !isRevoked && transfer.equals(id) && MessageDigest.isEqual(token, offered.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static Refusal unexpected() {
+    return new Refusal(Reason.UNAUTHORIZED,
+        "the agent does not expect this stream, perhaps because it has restarted; start the move again");
+  }
+
+  void serve(Supplier<Link> accept) throws IOException, InterruptedException {
+    WriteGuard.requireRoom(volumes, 0);
+    try (var rsync = start(); var link = accept.get(); var _ = WriteGuard.start(data, volumes, rsync::close)) {
+      int code = rsync.run(link, _ -> {});
+      if (code != 0 && !rsync.firstError().isEmpty()) {
+        LOG.warn("The rsync daemon for {} exited with code {}: {}", data, code, rsync.firstError());
+      }
+    }
+  }
+
+  /** The source sends one stream at a time, so an earlier one is dead. */
+  private synchronized Rsync start() throws IOException, InterruptedException {
+    if (isRevoked) {
+      throw unexpected();
+    }
+    if (last != null) {
+      last.close();
+    }
+    last = new Rsync(jail.start(
+        List.of(new Bind(data, "/data", true), new Bind(configuration(volumes), "/rsyncd.conf", false)),
+        Map.of(), List.of("rsync", "--server", "--daemon", "--config=/rsyncd.conf", ".")));
+    return last;
+  }
+
+  /** Refuses further streams, and returns the last one, which may still be running. */
+  synchronized Optional<Rsync> revoke() {
+    isRevoked = true;
+    return Optional.ofNullable(last);
+  }
+}

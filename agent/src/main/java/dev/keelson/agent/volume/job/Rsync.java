@@ -1,0 +1,95 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.agent.volume.jail.Jail;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** A jailed rsync whose standard input and output are connected to another node. */
+final class Rsync implements AutoCloseable {
+  private static final int PIECE_BYTES = 64 << 10;
+  private static final int LINE_MAX = 400;
+  private static final Duration DRAIN_MAX = Duration.ofSeconds(10);
+  private static final Pattern PROGRESS = Pattern.compile("([\\d.,]+[KMGTP]?) +\\d+% +(\\S+)B/s.*");
+
+  private final Process process;
+  private volatile String firstError = "";
+
+  Rsync(Process process) {
+    this.process = process;
+  }
+
+  /** Relays until rsync exits, and returns its exit code. Pipes block, so all threads are platform threads. */
+  int run(Link link, Consumer<String> progress) throws InterruptedException {
+    var threads = Thread.ofPlatform().name("rsync").daemon();
+    threads.start(() -> {
+      try (var input = process.getOutputStream()) {
+        copy(link.input(), input);
+      } catch (IOException _) {
+        // rsync reports the broken stream.
+      }
+    });
+    var sender = threads.start(() -> {
+      try (var output = process.getInputStream()) {
+        copy(output, link.output());
+      } catch (IOException _) {
+        // As above.
+      }
+    });
+    var reader = threads.start(() -> readMessages(progress));
+    int code = process.waitFor();
+    var _ = sender.join(DRAIN_MAX);
+    reader.join();
+    return code;
+  }
+
+  private static void copy(InputStream from, OutputStream to) throws IOException {
+    var piece = new byte[PIECE_BYTES];
+    for (int read = from.read(piece); read >= 0; read = from.read(piece)) {
+      to.write(piece, 0, read);
+      to.flush();
+    }
+  }
+
+  private void readMessages(Consumer<String> progress) {
+    var line = new StringBuilder();
+    try (var messages = process.getErrorStream()) {
+      for (int next = messages.read(); next >= 0; next = messages.read()) {
+        if (next == '\r' || next == '\n') {
+          note(line.toString().strip(), progress);
+          line.setLength(0);
+        } else if (line.length() < LINE_MAX) {
+          line.append(next < ' ' || next > '~' ? '?' : (char) next);
+        }
+      }
+    } catch (IOException _) {
+      // The exit code decides.
+    }
+  }
+
+  private void note(String line, Consumer<String> progress) {
+    int error = line.indexOf("rsync"); // It can follow an unfinished line of progress.
+    var figures = PROGRESS.matcher(line);
+    if (error < 0 && figures.matches()) {
+      progress.accept("copied " + figures.group(1) + "B at " + figures.group(2) + "B/s");
+    } else if (firstError.isEmpty() && !line.contains("has vanished")) {
+      firstError = line.substring(Math.max(error, 0));
+    }
+  }
+
+  String firstError() {
+    return firstError;
+  }
+
+  int awaitExit() throws InterruptedException {
+    return process.waitFor();
+  }
+
+  @Override
+  public void close() {
+    Jail.kill(process);
+  }
+}

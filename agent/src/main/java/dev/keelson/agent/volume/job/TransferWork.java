@@ -1,0 +1,134 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.agent.volume.backup.Backups;
+import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.agent.volume.jail.WriteGuard;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** The steps of moves and restores. The caller holds the volume's job lock, and has checked that the step is due. */
+final class TransferWork {
+  private static final Duration SEAL_PAUSE = Duration.ofMillis(100);
+
+  private final Copies copies;
+  private final Jail jail;
+  private final Backups backups;
+  private final Sender sender;
+  /** By volume. */
+  private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
+
+  TransferWork(Copies copies, Jail jail, Backups backups, long bandwidth) {
+    this.copies = copies;
+    this.jail = jail;
+    this.backups = backups;
+    this.sender = new Sender(copies, jail, bandwidth);
+  }
+
+  Map<String, String> run(Job job, Transfer transfer, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    var item = job.items().getFirst();
+    var incoming = Spare.of(job, Spare.Role.INCOMING);
+    switch (job.kind()) {
+      case RESTORE -> {
+        return Map.of(item.volume(), restore(job, incoming, progress));
+      }
+      case RECEIVE -> expect(job, item, incoming);
+      case SEND -> sender.send(job, progress);
+      case SEAL -> seal(incoming.as(Spare.Role.HELD), progress);
+      case SEND_LAST -> sender.sendLast(job, progress);
+      case FLUSH -> {
+        if (transfer.kind() == Transfer.Kind.MOVE && !drain(item.volume())) {
+          throw new IOException("the last pass failed, or the agent has restarted since; start the move again");
+        }
+        WriteGuard.sync(copies.homes().open(copies.path(incoming), item.sized()));
+        return Map.of(item.volume(), Homes.data(copies.homes().home(item.volume()), item.sized()).toString());
+      }
+      case ACTIVATE -> {
+        var _ = drain(item.volume()); // A former leader may have repeated the last pass.
+        copies.activate(incoming);
+      }
+      default -> throw new IllegalArgumentException(job.kind() + " is not a step of a transfer");
+    }
+    return Map.of();
+  }
+
+  private String restore(Job job, Spare incoming, Consumer<String> progress) throws IOException, InterruptedException {
+    var volumes = copies.homes().directory();
+    var data = copies.begin(incoming, job.items().getFirst());
+    var thread = Thread.currentThread();
+    var full = new AtomicBoolean();
+    try (var _ = WriteGuard.start(data, volumes, () -> {
+      full.set(true);
+      thread.interrupt();
+    })) {
+      var snapshot = backups.restore(job, data, progress);
+      WriteGuard.sync(data);
+      copies.finish(incoming);
+      return snapshot;
+    } catch (IOException | InterruptedException failed) {
+      if (full.get()) {
+        throw new IOException(WriteGuard.full(volumes).getMessage(), failed);
+      }
+      throw failed;
+    }
+  }
+
+  private void expect(Job job, Item item, Spare incoming) throws IOException, InterruptedException {
+    var known = receivers.get(item.volume());
+    if (known != null && known.accepts(job.transfer(), job.peer().token())) {
+      return;
+    }
+    if (known == null && copies.has(incoming)) {
+      // After a power cut, files can have the right size and mtime but lack their content.
+      throw new IOException("the target's agent has restarted during the copy; start the move again");
+    }
+    stopStreams(item.volume());
+    var volumes = copies.homes().directory();
+    Receiver.prepare(volumes);
+    if (!copies.has(incoming)) {
+      copies.begin(incoming, item);
+      copies.finish(incoming);
+    }
+    var data = copies.homes().open(copies.path(incoming), item.sized());
+    receivers.put(item.volume(), new Receiver(jail, volumes, data, job));
+  }
+
+  /** Needs no lock. */
+  Optional<Receiver> receiver(String transfer, String token) {
+    return receivers.values().stream().filter(receiver -> receiver.accepts(transfer, token)).findAny();
+  }
+
+  private void seal(Spare held, Consumer<String> progress) throws IOException, InterruptedException {
+    for (var users = copies.seal(held); !users.isEmpty(); users = copies.seal(held)) {
+      progress.accept("waiting for pod " + users.getFirst().name() + " to stop");
+      Thread.sleep(SEAL_PAUSE);
+    }
+  }
+
+  /** Waits until nothing can write to the incoming copy. Returns whether the last stream succeeded. */
+  private boolean drain(String volume) throws InterruptedException {
+    var last = Optional.ofNullable(receivers.get(volume)).flatMap(Receiver::revoke);
+    return last.isPresent() && last.get().awaitExit() == 0;
+  }
+
+  private void stopStreams(String volume) {
+    Optional.ofNullable(receivers.remove(volume)).flatMap(Receiver::revoke).ifPresent(Rsync::close);
+  }
+
+  void cleanUp(String volume, CleanupPlan plan) throws IOException, InterruptedException {
+    if (!plan.mustWait()) {
+      stopStreams(volume);
+      sender.forget(volume);
+      copies.cleanUp(volume, plan);
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.volume.backup.Backups;
+import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the jobs that servers send, and cleans up after transfers that ended while this agent was unreachable. */
+public final class VolumeJobs implements VolumeService, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(VolumeJobs.class);
+  private static final Duration API_PAUSE = Duration.ofMillis(500);
+
+  private final Surroundings node;
+  private final Backups backups;
+  private final Copies copies;
+  private final TransferWork transfers;
+  private final Stock stock;
+  private final JobLocks locks = new JobLocks();
+  private final JobTable table;
+  private final WorkQueue<String> cleanups;
+  private final Thread cleaner;
+
+  private VolumeJobs(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock) {
+    this.node = node;
+    this.backups = backups;
+    this.copies = new Copies(homes, homes.gate(), node);
+    this.transfers = new TransferWork(copies, new Jail(), backups, bandwidth);
+    this.stock = new Stock(copies, clock);
+    this.table = new JobTable(this::run, clock);
+    this.cleanups = new WorkQueue<>(clock, Backoff.USUAL);
+    this.cleaner = Worker.thread("volume cleanup", this::clean);
+  }
+
+  /**
+   * Starts. The node's pods must be known by now.
+   *
+   * @param bandwidth of a move in bytes per second; 0 for no limit
+   */
+  public static VolumeJobs start(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock)
+      throws IOException {
+    var jobs = new VolumeJobs(node, homes, backups, bandwidth, clock);
+    jobs.copies.spares().forEach(spare -> jobs.cleanups.add(spare.volume()));
+    jobs.cleaner.start();
+    return jobs;
+  }
+
+  /** The listener for all PersistentVolumes. */
+  public void volumeChanged(Optional<PersistentVolume> before, Optional<PersistentVolume> after) {
+    after.or(() -> before).filter(volume -> JobRules.isLabel(volume.name())).ifPresent(volume -> {
+      stock.setSized(volume.name(), after.isPresent() && LocalStorage.isSized(volume));
+      if (after.flatMap(Transfer::of).or(() -> before.flatMap(Transfer::of)).isPresent() && !plan(after).mustWait()) {
+        cleanups.add(volume.name());
+      }
+    });
+  }
+
+  @Override
+  public JobState poll(Job job) throws InterruptedException {
+    JobRules.validate(job);
+    return table.poll(job);
+  }
+
+  @Override
+  public Inventory inventory() throws IOException, InterruptedException {
+    return stock.inventory();
+  }
+
+  @Override
+  public void receive(String transfer, String token, Supplier<Link> accept) throws IOException, InterruptedException {
+    transfers.receiver(transfer, token).orElseThrow(Receiver::unexpected).serve(accept);
+  }
+
+  private Map<String, String> run(Job job, Consumer<String> progress) throws IOException, InterruptedException {
+    if (job.kind() == Job.Kind.ABORT || job.kind() == Job.Kind.RETIRE) {
+      requireDue(job);
+      table.cancel(job.transfer());
+      cleanUp(job.items().getFirst().volume());
+      return Map.of();
+    }
+    progress.accept("waiting for another job on node " + node.nodeName());
+    try (var _ = locks.take(JobRules.locks(job))) {
+      progress.accept("starting");
+      switch (job.kind()) {
+        case BACKUP -> {
+          return backups.backup(job, progress);
+        }
+        case FORGET -> backups.forget(job);
+        case EXPAND -> {
+          for (var item : job.items()) {
+            copies.homes().expand(copies.homes().home(item.volume()), item.bytes());
+          }
+        }
+        default -> {
+          return transfers.run(job, requireDue(job), progress);
+        }
+      }
+      return Map.of();
+    }
+  }
+
+  private Transfer requireDue(Job job) throws IOException, InterruptedException {
+    var volume = job.items().getFirst().volume();
+    return read(volume).flatMap(Transfer::of).filter(now -> JobRules.isDue(job, now, node.nodeName()))
+        .orElseThrow(() -> new IOException("transfer " + job.transfer() + " of volume " + volume
+            + " is not at the step " + job.kind() + "; see \"keelson volumes\""));
+  }
+
+  /** Waits for the API, so that the loss of one server does not fail a transfer. */
+  private Optional<PersistentVolume> read(String volume) throws InterruptedException {
+    while (true) {
+      try {
+        return node.volume(volume);
+      } catch (Unreachable | Refusal failed) {
+        if (failed instanceof Refusal refusal && refusal.code() < 500 && refusal.reason() != Reason.TOO_MANY_REQUESTS) {
+          throw refusal;
+        }
+        Thread.sleep(API_PAUSE);
+      }
+    }
+  }
+
+  private CleanupPlan plan(Optional<PersistentVolume> volume) {
+    return new CleanupPlan(volume.flatMap(Transfer::of), node.nodeName(),
+        volume.flatMap(LocalStorage::node).filter(node.nodeName()::equals).isPresent());
+  }
+
+  private void cleanUp(String volume) throws IOException, InterruptedException {
+    try (var _ = locks.take(Set.of(volume))) {
+      transfers.cleanUp(volume, plan(read(volume)));
+    }
+  }
+
+  private void clean() {
+    try {
+      for (var next = cleanups.take(); next.isPresent(); next = cleanups.take()) {
+        var volume = next.get();
+        try {
+          cleanUpIfNeeded(volume);
+          cleanups.forget(volume);
+        } catch (IOException | RuntimeException failed) {
+          LOG.warn("Failed to clean up after a transfer of volume {}; will retry: {}", volume, failed.getMessage());
+          cleanups.addAfterFailure(volume);
+        } finally {
+          cleanups.done(volume);
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Looks before it takes the lock, which a backup can hold for hours. */
+  private void cleanUpIfNeeded(String volume) throws IOException, InterruptedException {
+    if (!copies.hasHome(volume) && !hasSpares(volume)) {
+      return;
+    }
+    var plan = plan(read(volume));
+    if (!plan.mustWait()) {
+      plan.last().ifPresent(transfer -> table.cancel(transfer.id()));
+      if (hasSpares(volume) || plan.hasLeft() || plan.last().filter(last -> !last.isFinished()).isPresent()) {
+        cleanUp(volume);
+      }
+    }
+  }
+
+  private boolean hasSpares(String volume) throws IOException {
+    return copies.spares().stream().anyMatch(spare -> spare.volume().equals(volume));
+  }
+
+  @Override
+  public void close() {
+    cleanups.close();
+    table.cancelAll();
+    Worker.stop(cleaner);
+  }
+}

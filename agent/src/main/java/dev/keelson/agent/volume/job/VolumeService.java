@@ -1,0 +1,18 @@
+package dev.keelson.agent.volume.job;
+
+import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobState;
+import java.io.IOException;
+import java.util.function.Supplier;
+
+/** The requests about volumes that a node serves. Invalid ones cause a {@code Refusal}. */
+public interface VolumeService {
+  /** Starts the job unless its id is known, and waits up to a second for its result. */
+  JobState poll(Job job) throws InterruptedException;
+
+  Inventory inventory() throws IOException, InterruptedException;
+
+  /** Serves a stream until it ends. Calls {@code accept} only if the token is that of the transfer. */
+  void receive(String transfer, String token, Supplier<Link> accept) throws IOException, InterruptedException;
+}
