@@ -179,6 +179,9 @@ public final class AgentCommand implements Callable<Integer> {
   private List<String> sysctls = List.of();
 
   @Mixin
+  private final VolumeFlags volumes = new VolumeFlags();
+
+  @Mixin
   private LifeFlags lifeFlags = new LifeFlags();
 
   @Override
@@ -226,7 +229,7 @@ public final class AgentCommand implements Callable<Integer> {
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), providerId, limits(), cgroups,
-        () -> FlagValues.of(this));
+        volumes, () -> FlagValues.of(this));
     var broken = new NodeAgent(settings, new NodeAccess(transport, everywhere), parts, life).run();
     throw new IOException("the agent cannot continue: " + broken, broken);
   }

@@ -27,7 +27,7 @@ record AgentSettings(
     Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
     Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels,
     List<InitialTaint> taints,
-    String providerId, Limits limits, CgroupFlags cgroups, Supplier<Map<String, String>> flags) {
+    String providerId, Limits limits, CgroupFlags cgroups, VolumeFlags volumes, Supplier<Map<String, String>> flags) {
   AgentSettings {
     addresses = List.copyOf(addresses);
   }

@@ -72,7 +72,7 @@ import dev.keelson.agent.server.NodeServerSettings;
 import dev.keelson.agent.server.StatsProvider;
 import dev.keelson.agent.volume.VolumeMetrics;
 import dev.keelson.agent.volume.Volumes;
-import dev.keelson.agent.volume.local.LocalVolumes;
+import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.base.Product;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.MeteredTransport;
@@ -198,6 +198,7 @@ final class NodeAgent {
     life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes)));
     followPodNetwork(nodes, node);
     devices.report(heartbeats, nodes, node, equipment.devices());
+    var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, equipment));
     statics.start(node::podChanged);
 
     // From here on the cluster or its saved state is needed. It may be one of the static pods that serves it.
@@ -213,12 +214,12 @@ final class NodeAgent {
     offline.awaitCurrent(() -> upkeep.rotateLogs(LOGS));
     node.complete();
     fenced.adopt(node.activePods(), podGroups::directory);
-    provisionVolumes(events);
+    var jobs = volumes.start(client, () -> ownNode(nodes), events, parts);
     upkeep.start(node, LOGS, events, now -> {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts, metrics);
-    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment);
+    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment, jobs);
   }
 
   private NodeCgroups prepareMachine() throws IOException, InterruptedException {
@@ -236,11 +237,6 @@ final class NodeAgent {
 
   private Reports reports() throws IOException {
     return parts.add(Reports.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data().resolve("reports")));
-  }
-
-  private void provisionVolumes(EventRecorder events) throws IOException {
-    parts.add(LocalVolumes.start(cluster, client, settings.data().resolve("volumes"), settings.name(), events,
-        ForwardClock.SYSTEM, random));
   }
 
   private Optional<Path> containerdData() {
@@ -388,7 +384,7 @@ final class NodeAgent {
   }
 
   private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver,
-      TypedInformer<Node> nodes, PodDependencies equipment) throws IOException {
+      TypedInformer<Node> nodes, PodDependencies equipment, VolumeService jobs) throws IOException {
     var volumes = equipment.volumes();
     var credentials = new ServingIdentity(settings);
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
@@ -404,7 +400,7 @@ final class NodeAgent {
     }
     var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
         new MetricSources(metrics::all, equipment.prober()::metrics),
-        NodeAccess.peerProbes(settings, nodes.lister())::probe, ForwardClock.SYSTEM));
+        NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs, ForwardClock.SYSTEM));
     certificate.start(server::present);
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);

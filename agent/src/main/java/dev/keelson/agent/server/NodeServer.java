@@ -1,5 +1,6 @@
 package dev.keelson.agent.server;
 
+import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.client.review.AccessReviews;
@@ -22,8 +23,8 @@ import java.util.function.Function;
 
 /** The node's HTTP server, while it is running. */
 public final class NodeServer implements AutoCloseable {
-  /** No page asks for a body; some clients send an empty object. */
-  private static final int BODY_BYTES_MAX = 4 << 10;
+  /** Volume jobs contain CA certificates and lists of snapshots. */
+  private static final int BODY_BYTES_MAX = 1 << 20;
 
   private final HttpServer front;
   private final ExecutorService threads;
@@ -49,7 +50,7 @@ public final class NodeServer implements AutoCloseable {
    */
   public static NodeServer open(
       NodeServerSettings settings, ApiClient client, NodePods nodePods, Streams streams, StatsProvider stats,
-      MetricSources metrics, Function<String, Reachability> peers, InstantSource clock)
+      MetricSources metrics, Function<String, Reachability> peers, VolumeService volumes, InstantSource clock)
       throws IOException {
     var identity = settings.identity();
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
@@ -61,8 +62,8 @@ public final class NodeServer implements AutoCloseable {
     var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
-          new RequestDispatcher(visitors, rights, pages, threads), HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
-          CallMetrics.NONE, threads);
+          new RequestDispatcher(visitors, rights, pages, new VolumeHandlers(volumes), threads),
+          HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, threads);
       return new NodeServer(front, threads, tls, identity, authorities);
     } catch (IOException refused) {
       threads.shutdownNow();

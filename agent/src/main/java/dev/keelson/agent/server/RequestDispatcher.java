@@ -8,7 +8,6 @@ import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,37 +21,55 @@ final class RequestDispatcher implements HttpHandler {
   private final ClientAuthentication authentication;
   private final NodeAuthorization nodeAuthorization;
   private final RequestHandlers pages;
+  private final VolumeHandlers volumes;
   private final Executor threads;
 
   RequestDispatcher(ClientAuthentication authentication, NodeAuthorization nodeAuthorization, RequestHandlers pages,
-      Executor threads) {
+      VolumeHandlers volumes, Executor threads) {
     this.authentication = authentication;
     this.nodeAuthorization = nodeAuthorization;
     this.pages = pages;
+    this.volumes = volumes;
     this.threads = threads;
   }
 
   @Override
   public void handle(HttpCall call) {
-    threads.execute(() -> serve(call, route -> pages.answer(call, route)));
+    threads.execute(() -> guard(call, () -> {
+      var route = Route.of(call.path());
+      switch (route.page()) {
+        case VolumeHandlers.STREAM_PAGE -> volumes.answer(call, route);
+        case VolumeHandlers.PAGE -> serve(call, () -> volumes.answer(call, route));
+        default -> serve(call, () -> pages.answer(call, route));
+      }
+    }));
   }
 
-  /** Authentication errors come first. No request to this server needs a body. */
+  @Override
+  public void checkAccess(HttpCall call, Runnable admitted) {
+    threads.execute(() -> guard(call, () -> serve(call, admitted)));
+  }
+
+  /** Authentication errors come first. */
   @Override
   public void refuseBody(HttpCall call) {
-    threads.execute(() -> serve(call, _ -> refuse(call, 413, "request body is too large")));
+    threads.execute(() -> guard(call, () -> serve(call, () -> refuse(call, 413, "request body is too large"))));
   }
 
-  private void serve(HttpCall call, Consumer<Route> answer) {
+  private void serve(HttpCall call, Runnable answer) {
+    var route = Route.of(call.path());
+    var user = authentication.identify(call);
+    call.authenticated();
+    // An access review could go to the API server on the very machine that is to be probed.
+    if (!(route.page().equals(Machines.PAGE) && user.name().equals(Machines.SERVER_USER))) {
+      nodeAuthorization.require(user, NodePermission.of(call.method(), route));
+    }
+    answer.run();
+  }
+
+  private static void guard(HttpCall call, Runnable work) {
     try {
-      var route = Route.of(call.path());
-      var user = authentication.identify(call);
-      call.authenticated();
-      // An access review could go to the API server on the very machine that is to be probed.
-      if (!(route.page().equals(Machines.PAGE) && user.name().equals(Machines.SERVER_USER))) {
-        nodeAuthorization.require(user, NodePermission.of(call.method(), route));
-      }
-      answer.accept(route);
+      work.run();
     } catch (Refusal refused) {
       refuse(call, refused.code(), refused.text());
     } catch (Unreachable failed) {
@@ -63,7 +80,7 @@ final class RequestDispatcher implements HttpHandler {
     }
   }
 
-  private static void refuse(HttpCall call, int status, String text) {
+  static void refuse(HttpCall call, int status, String text) {
     try {
       call.respond(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     } catch (IllegalStateException answered) {

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
+import dev.keelson.agent.volume.job.Link;
+import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.liveness.Machines;
@@ -22,6 +24,9 @@ import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +36,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -43,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -98,7 +105,7 @@ final class NodeServerTest {
       }
     }, new NoStreams(), new FixedStats(), new MetricSources(
         () -> List.of(Family.gauge("of_agent", "", () -> 2)), () -> List.of(Family.gauge("of_probes", "", () -> 3))),
-        name -> name.equals("dead") ? Reachability.SILENT : Reachability.UNKNOWN, Clock.systemUTC());
+        name -> name.equals("dead") ? Reachability.SILENT : Reachability.UNKNOWN, new EchoVolumes(), Clock.systemUTC());
     stranger = client(Optional.empty());
     var form = CertificateForm.client("admin", List.of("system:masters"), Duration.ofDays(1));
     admin = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)));
@@ -249,13 +256,47 @@ final class NodeServerTest {
   @Test
   void bodies_are_judged_by_their_heads() throws Exception {
     assertEquals("401 Unauthorized", post(stranger, 1 << 20));
-    assertEquals("413 request body is too large", post(admin, 1 << 20));
+    assertEquals("413 request body is too large", post(admin, 2 << 20));
     assertEquals("404", post(admin, 100).substring(0, 3));
   }
 
+  @Test
+  void volume_jobs_need_permission_and_streams_only_their_token() throws Exception {
+    assertEquals("401 Unauthorized", ask(stranger, "/volumes"));
+    assertEquals("403 Forbidden (user=ann, verb=get, resource=nodes, subresource=proxy)",
+        ask(stranger, "/volumes", "Authorization", "Bearer ann-volumes"));
+    assertEquals("200 {\"used\":{\"v\":1},\"setAside\":[]}", ask(admin, "/volumes"));
+    var job = ("{\"id\": \"j\", \"kind\": \"SEAL\"}" + " ".repeat(100_000)).getBytes(StandardCharsets.UTF_8);
+    assertEquals("401 Unauthorized", post(stranger, "/volumes/jobs", job));
+    assertEquals("200 {\"state\":\"DONE\",\"message\":\"j\",\"results\":{}}", post(admin, "/volumes/jobs", job));
+    assertEquals("400", post(admin, "/volumes/jobs", new byte[] {'{', '}'}).substring(0, 3));
+    assertEquals("500 t with secret", ask(stranger, "/volume-stream/t", VolumeHandlers.TOKEN_HEADER, "secret"));
+  }
+
+  private static final class EchoVolumes implements VolumeService {
+    @Override
+    public JobState poll(Job job) {
+      return new JobState(JobState.State.DONE, job.id(), Map.of());
+    }
+
+    @Override
+    public Inventory inventory() {
+      return new Inventory(Map.of("v", 1L), List.of());
+    }
+
+    @Override
+    public void receive(String transfer, String token, Supplier<Link> accept) throws IOException {
+      throw new IOException(transfer + " with " + token);
+    }
+  }
+
   private String post(HttpClient client, int bytes) throws Exception {
-    var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + "/nothing"))
-        .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[bytes])).build();
+    return post(client, "/nothing", new byte[bytes]);
+  }
+
+  private String post(HttpClient client, String path, byte[] body) throws Exception {
+    var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + path))
+        .POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
     var answer = client.send(request, BodyHandlers.ofString());
     return answer.statusCode() + " " + answer.body();
   }

@@ -1,0 +1,90 @@
+package dev.keelson.agent.program;
+
+import dev.keelson.agent.eviction.Threshold;
+import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.server.VolumeDialer;
+import dev.keelson.agent.volume.backup.Backups;
+import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.agent.volume.job.Link;
+import dev.keelson.agent.volume.job.Surroundings;
+import dev.keelson.agent.volume.job.VolumeJobs;
+import dev.keelson.agent.volume.job.VolumeService;
+import dev.keelson.agent.volume.local.LocalVolumes;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.data.Peer;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects the provisioner and the jobs of local volumes to the rest of the agent.
+ *
+ * @param cluster can list all volumes
+ */
+record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, Homes homes, Backups backups)
+    implements Surroundings {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeVolumes.class);
+
+  /** Resumes the pods that an interrupted backup left paused. Does not need the API. */
+  static NodeVolumes recover(AgentSettings settings, ApiClient cluster, BackupPods pods) throws InterruptedException {
+    var homes = pods.equipment().volumes().homes();
+    var flags = settings.volumes();
+    var backups = new Backups(
+        new Backups.Settings(homes.directory().resolve(".backups"), flags.bandwidth(), flags.pauseLimit()),
+        homes, homes.gate(), new Jail(), pods);
+    try {
+      backups.recover();
+    } catch (IOException failed) {
+      LOG.warn("Failed to clean up after an interrupted backup; the next one will retry: {}", failed.getMessage());
+    }
+    return new NodeVolumes(settings, cluster, pods, homes, backups);
+  }
+
+  /** The node's pods must be known by now. */
+  VolumeService start(ApiClient client, Supplier<Optional<Node>> node, EventRecorder events, Closer parts)
+      throws IOException {
+    homes.keepFree(bytes -> Threshold.least(settings.limits().eviction().hard(), Resource.DISK, bytes).value());
+    var jobs = parts.add(VolumeJobs.start(this, homes, backups, settings.volumes().bandwidth(), ForwardClock.SYSTEM));
+    parts.add(LocalVolumes.start(cluster, client, homes, new LocalVolumes.Host(settings.name(), node), events,
+        ForwardClock.SYSTEM, new SecureRandom())).listen(jobs::volumeChanged);
+    return jobs;
+  }
+
+  @Override
+  public String nodeName() {
+    return settings.name();
+  }
+
+  /** Agents may list volumes, but get only those of their pods. */
+  @Override
+  public Optional<PersistentVolume> volume(String name) {
+    return cluster.list(PersistentVolume.TYPE, Selection.ofFields("metadata.name=" + name)).stream().findFirst();
+  }
+
+  @Override
+  public List<Pod> activePods() {
+    return pods.active();
+  }
+
+  @Override
+  public Path cgroup(Pod pod) {
+    return pods.cgroup(pod);
+  }
+
+  @Override
+  public Link connect(Peer peer, String transfer) throws IOException {
+    return VolumeDialer.connect(peer, transfer, new ServingIdentity(settings).authorities());
+  }
+}
