@@ -238,4 +238,8 @@ final class ApiFlags {
     network[network.length - 1]++;
     return InetAddress.getByAddress(network);
   }
+
+  Path adminKubeconfig(Path certDir) {
+    return kubeconfig == null ? certDir.resolve("admin.conf") : kubeconfig;
+  }
 }

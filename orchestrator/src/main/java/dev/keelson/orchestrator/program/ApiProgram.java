@@ -130,7 +130,7 @@ final class ApiProgram {
     var keys = directory.ensure(flags.keys(), names().and(flags.names.all()));
     flags.frontProxy.check(keys);
     if (keys.signer().isPresent()) {
-      var file = flags.kubeconfig == null ? certDir.resolve("admin.conf") : flags.kubeconfig;
+      var file = flags.adminKubeconfig(certDir);
       var server = "https://" + host() + ":" + flags.securePort;
       var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
       directory.ensureKubeconfig(file, server, keys, admin);

@@ -237,7 +237,7 @@ public final class ServerCommand implements Callable<Integer> {
   }
 
   private void manageVolumes(Path certDir, RunningMember member, ApiServer server, Closer closing) {
-    var kubeconfig = flags.kubeconfig == null ? certDir.resolve("admin.conf") : flags.kubeconfig;
+    var kubeconfig = flags.adminKubeconfig(certDir);
     var client = new RestClient(closing.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
     closing.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
     closing.add(SizedClaims.start(client, member.members()::leads));

@@ -60,7 +60,7 @@ final class WitnessProgram {
     var data = settings.member().dataDirectory();
     var kubeconfig = new WitnessKubeconfig(started.member(), data,
         new PkiDirectory(certDir, new Issuer(clock, new SecureRandom()), clock),
-        flags.kubeconfig == null ? certDir.resolve("admin.conf") : flags.kubeconfig);
+        flags.adminKubeconfig(certDir));
     parts.add(new KeyRenewal(clock, kubeconfig::renew).start());
     parts.add(kubeconfig.start());
     started.handover().onChange(kubeconfig::renew);
