@@ -43,6 +43,28 @@ test('the overview shows lost and fenced machines with the evidence', async ({pa
   await expect(page.getByRole('link', {name: 'Node b is fenced'})).toContainText(/not renewed. No response/);
 });
 
+test('the overview shows the age of volume backups, after the volumes without one', async ({page, namespace}) => {
+  const volume = (name: string, provisioner = 'local.keelson.dev', phase = 'Bound'): object => ({
+    metadata: {name: `pv-${name}`, annotations: {'pv.kubernetes.io/provisioned-by': provisioner}},
+    spec: {claimRef: {namespace, name}}, status: {phase},
+  });
+  const volumes = [volume('db'), volume('logs'), volume('remote', 'csi'), volume('old', undefined, 'Released')];
+  const time = '2020-01-02T00:00:00Z';
+  const catalog = [
+    {metadata: {name: 'keelson-volume-pv-db'}, data: {record: JSON.stringify({copies: [{time}]})}},
+    {metadata: {name: 'keelson-volume-pv-logs'}, data: {record: 'malformed'}},
+  ];
+  await page.route(url => url.pathname === '/api/v1/persistentvolumes',
+    route => route.fulfill({json: {items: volumes}}));
+  await page.route(url => url.searchParams.get('labelSelector') === 'keelson.dev/volume-backups',
+    route => route.fulfill({json: {items: catalog}}));
+  await page.goto(`/ui/?namespace=${namespace}`);
+  const card = page.getByRole('region', {name: 'Volume backups'});
+  await expect(card).toContainText('1 of 2');
+  await expect(card.getByRole('listitem')).toHaveText([/^logs\s*No backup$/, /^db.* ago$/]);
+  await expect(card.locator('time')).toHaveAttribute('datetime', time);
+});
+
 test('a pod shows that no node enforces the fencing that it requests', async ({page, namespace, apply}) => {
   await apply({...pendingPod, metadata: {name: 'stuck', annotations: {'keelson.dev/fencing': 'true'}}});
   await page.goto(`/ui/r/core/pods/stuck?namespace=${namespace}`);
