@@ -105,6 +105,27 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Test
+  void a_repaired_server_owns_its_earlier_copies_but_takes_new_ones() throws Exception {
+    tickAfter(Duration.ZERO);
+    Files.move(server.data.resolve("member/backup"), server.data.resolve("discarded"));
+    tickAfter(RETRY);
+    assertEquals(owners.get(0), owners.get(1));
+    assertEquals(server.now, reusedSince);
+  }
+
+  @Test
+  void unreadable_backups_and_those_of_the_clusters_other_servers_keep_their_copies() throws Exception {
+    Files.createDirectories(server.backups);
+    for (var name : List.of("m1-11111111-20250101T000000Z", "m2-11111111-20250202T000000Z",
+        "m2-22222222-20250303T000000Z", "m2-11111111-old")) {
+      Files.writeString(server.backups.resolve("keelson-" + name + ".backup"), "unreadable");
+    }
+    schedule.tick();
+    assertEquals(List.of(Instant.parse("2025-01-01T00:00:00Z"), server.now, Instant.parse("2025-02-02T00:00:00Z")),
+        retainedTimes);
+  }
+
+  @Test
   void choosing_volumes_causes_a_backup() throws Exception {
     server.save();
     assertEquals(List.of("manual", "change"), tickAfter(RETRY));

@@ -21,9 +21,11 @@ import java.util.Optional;
  * files. It is deleted with the member, so a new or restored one takes a backup at once.
  */
 public final class BackupState {
+  /** In the data directory itself, where it survives a repair or restore. */
+  public static final String IDENTITY = "backup-identity.json";
+
   private static final String DISK = "disk.json";
   private static final String INCOMPLETE = "incomplete.json";
-  private static final String IDENTITY = "identity.json";
   private static final Duration LOCK_RETRY = Duration.ofMillis(200);
 
   private final Path member;
@@ -76,14 +78,16 @@ public final class BackupState {
     return read(INCOMPLETE, Incomplete.class);
   }
 
-  /** Tells this member from all others, also from one that was restored from it. For the holder of the lock. */
+  /** Tells this server from all others, also from one that was restored elsewhere. For the holder of the lock. */
   String identity() throws IOException {
-    var known = read(IDENTITY, String.class);
+    var file = member.resolveSibling(IDENTITY);
+    var known = read(file, String.class);
     if (known.isPresent()) {
       return known.get();
     }
     var created = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
-    write(IDENTITY, created);
+    Records.write(file, created);
+    giveToServer(file);
     return created;
   }
 
@@ -171,10 +175,14 @@ public final class BackupState {
     giveToServer(directory.resolve(name));
   }
 
-  /** A damaged record counts as none, so the next backup replaces it. */
   private <T> Optional<T> read(String name, Class<T> type) {
+    return read(directory.resolve(name), type);
+  }
+
+  /** A damaged record counts as none, so the next backup replaces it. */
+  private static <T> Optional<T> read(Path file, Class<T> type) {
     try {
-      return Records.read(directory.resolve(name), type);
+      return Records.read(file, type);
     } catch (IOException damaged) {
       return Optional.empty();
     }

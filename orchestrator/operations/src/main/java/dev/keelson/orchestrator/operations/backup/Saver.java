@@ -132,7 +132,7 @@ public final class Saver {
     if (volumes.isEmpty() || settings.isEmpty()) {
       return Optional.empty();
     }
-    var oldest = clock.instant().minus(reuse);
+    var oldest = clock.instant().minus(state.failure().isPresent() ? reuse : Duration.ZERO);
     var since = state.lastGood().map(good -> good.manifest().taken()).filter(oldest::isBefore).orElse(oldest);
     return volumes.get().copy(settings.get(), owner(targets), since);
   }

@@ -1,9 +1,13 @@
 package dev.keelson.orchestrator.operations.backup.destination;
 
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The names of backups that the user has not named: {@code keelson-SERVER-CLUSTER-20260131T120000Z.backup}. */
 public final class BackupNames {
@@ -17,6 +21,16 @@ public final class BackupNames {
 
   public static String of(Manifest manifest) {
     return prefix(manifest) + TIME.format(manifest.taken()) + SUFFIX;
+  }
+
+  /** The time in a name; empty unless it is a standard name of the manifest's cluster. */
+  public static Optional<Instant> time(String name, Manifest manifest) {
+    var parts = Pattern.compile("keelson-.+-" + Pattern.quote(cluster(manifest)) + "-(\\w+)\\.backup").matcher(name);
+    try {
+      return parts.matches() ? Optional.of(TIME.parse(parts.group(1), Instant::from)) : Optional.empty();
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
   }
 
   /** What the names of one server's backups begin with. */

@@ -31,22 +31,22 @@ public final class Retention {
 
   /** The names of the server's backups, the newest first. */
   private List<String> names() throws IOException {
-    return manifests().stream().filter(this::isOwn).sorted(NEWEST_FIRST).map(BackupNames::of).toList();
-  }
-
-  /** When the backups with this server's standard names were taken, including those that it would never delete. */
-  public List<Instant> times() throws IOException {
-    return manifests().stream().map(Manifest::taken).toList();
-  }
-
-  private List<Manifest> manifests() throws IOException {
     var manifests = new ArrayList<Manifest>();
     for (var entry : target.list()) {
       if (entry.name().startsWith(BackupNames.prefix(own))) {
-        manifest(entry.name()).filter(found -> BackupNames.of(found).equals(entry.name())).ifPresent(manifests::add);
+        manifest(entry.name()).filter(found -> isOwn(found) && BackupNames.of(found).equals(entry.name()))
+            .ifPresent(manifests::add);
       }
     }
-    return manifests;
+    return manifests.stream().sorted(NEWEST_FIRST).map(BackupNames::of).toList();
+  }
+
+  /**
+   * When the cluster's backups with standard names were taken. Those of other servers need the same snapshots of
+   * volumes, and so does one that cannot be read at the moment.
+   */
+  public List<Instant> times() throws IOException {
+    return target.list().stream().flatMap(entry -> BackupNames.time(entry.name(), own).stream()).toList();
   }
 
   /** "etcdutl snapshot restore" can keep the store's id, and sets its revision back. */
