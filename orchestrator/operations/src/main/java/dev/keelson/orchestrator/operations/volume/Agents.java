@@ -14,14 +14,21 @@ import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Calls the volume endpoints of agents through the API server's node proxy. */
 public record Agents(RestClient client) {
   /** Enough for an agent to restart. Agents cancel a job that is not polled for as long. */
   static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+
+  /** The store's backups wait for those of volumes, so a job on a hanging mount must not last forever. */
+  static final Duration STALL_MAX = Duration.ofHours(6);
+
+  private static final int TEXT_MAX = 1_000;
 
   /** The agent did not respond, so the job may or may not be running. */
   static final class Silent extends IOException {
@@ -47,7 +54,13 @@ public record Agents(RestClient client) {
    * @throws IOException if the job fails, or the node is down
    */
   public JobState run(String node, Job job, Consumer<String> progress) throws IOException, InterruptedException {
-    long heard = SystemTime.CLOCK.monotonicNanos();
+    return run(node, job, progress, SystemTime.CLOCK::monotonicNanos);
+  }
+
+  JobState run(String node, Job job, Consumer<String> progress, LongSupplier nanos)
+      throws IOException, InterruptedException {
+    long heard = nanos.getAsLong();
+    long advanced = heard;
     var shown = "";
     requireUp(node);
     while (true) {
@@ -56,13 +69,17 @@ public record Agents(RestClient client) {
         if (state.state() == JobState.State.DONE) {
           return state;
         }
-        heard = SystemTime.CLOCK.monotonicNanos();
+        heard = nanos.getAsLong();
         if (!state.message().isEmpty() && !state.message().equals(shown)) {
           shown = state.message();
+          advanced = heard;
           progress.accept(shown);
+        } else if (heard - advanced > STALL_MAX.toNanos()) {
+          throw new IOException("node " + node + " has made no progress for " + STALL_MAX.toHours() + " hours (" + shown
+              + "); check its disks and its access to the repository");
         }
       } catch (Silent silent) {
-        if (SystemTime.CLOCK.monotonicNanos() - heard > SILENCE_MAX.toNanos()) {
+        if (nanos.getAsLong() - heard > SILENCE_MAX.toNanos()) {
           throw silent;
         }
         Thread.sleep(Duration.ofSeconds(1));
@@ -85,9 +102,18 @@ public record Agents(RestClient client) {
     var state =
         call(node, () -> VolumeJson.read(client.post(path(node) + "/jobs", VolumeJson.write(job)), JobState.class));
     if (state.state() == JobState.State.FAILED) {
-      throw new IOException("node " + node + ": " + state.message());
+      throw new IOException("node " + node + ": " + printable(state.message()));
     }
-    return state;
+    var results = new HashMap<>(state.results());
+    results.computeIfPresent("warning", (_, text) -> printable(text));
+    return new JobState(state.state(), printable(state.message()), results);
+  }
+
+  /** Messages quote file names and the output of hooks, and end up in annotations and on terminals. */
+  private static String printable(String text) {
+    var cut = text.length() <= TEXT_MAX ? text
+        : text.substring(0, TEXT_MAX / 2) + "..." + text.substring(text.length() - TEXT_MAX / 2);
+    return cut.replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
   }
 
   boolean isUp(String node) {
