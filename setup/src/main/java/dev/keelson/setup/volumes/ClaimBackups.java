@@ -25,8 +25,7 @@ record ClaimBackups(ObjectKey claim, List<BackupRecord> records) {
 
   /** The record with the newest backup up to that time, without its later ones. */
   BackupRecord until(Instant time) {
-    return records.stream().map(each -> new BackupRecord(each.volume(), each.namespace(), each.claim(),
-            each.storageClass(), each.accessModes(), each.sized(),
+    return records.stream().map(each -> each.withCopies(
             each.copies().stream().filter(copy -> !Instant.parse(copy.time()).isAfter(time)).toList()))
         .filter(each -> !each.copies().isEmpty())
         .max(Comparator.comparing(each -> Instant.parse(each.copies().getFirst().time())))

@@ -65,7 +65,8 @@ public final class FakeVolumes implements Transport {
 
   /** Adds a backup from that day of January 2027. */
   public void backUp(String claim, int day) {
-    new Catalog(client).add(volume(claim, "n1"),
+    var _ = new Catalog(client).password("pv-" + claim);
+    new Catalog(client).add(volume(claim, "n1"), Map.of(),
         new Copy(claim + day, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false));
   }
 

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
@@ -34,20 +35,21 @@ final class TransferKillsTest {
   void exactly_one_complete_copy_is_in_use(Transfer.Kind kind, String target, @TempDir Path directory)
       throws IOException, InterruptedException {
     try (var api = LiveApi.start(directory)) {
+      var nodes = new TwoNodes(api, new CachedReads(api.server().transport(User.SERVER)));
+      var faultless = new Run(nodes, kind, target, Fault.DRIVER_DIES, Integer.MAX_VALUE);
+      assertEquals(Phase.DONE, faultless.play());
       for (var fault : Fault.values()) {
+        // The source of a restore in place is its target.
+        if (fault == Fault.SOURCE_DIES && target.equals("a")) {
+          continue;
+        }
         var results = new HashSet<String>();
-        for (int at = 1; ; at++) {
-          var run = new Run(new TwoNodes(api), kind, target, fault, at);
-          var result = run.play();
-          if (run.writes < at) {
-            break;
-          }
-          results.add(result.name());
+        for (int at = 1; at <= faultless.writes; at++) {
+          results.add(new Run(nodes, kind, target, fault, at).play().name());
         }
         boolean mayAbort = switch (fault) {
           case DRIVER_DIES, DRIVER_IS_OVERTAKEN -> false;
-          case AGENTS_RESTART -> kind == Transfer.Kind.MOVE;
-          case SOURCE_DIES -> kind == Transfer.Kind.MOVE || target.equals("a");
+          case AGENTS_RESTART, SOURCE_DIES -> kind == Transfer.Kind.MOVE;
           case TARGET_DIES, JOB_FAILS, USER_CANCELS -> true;
         };
         assertEquals(mayAbort ? Set.of("DONE", "FAILED") : Set.of("DONE"), results, fault.name());
@@ -81,6 +83,7 @@ final class TransferKillsTest {
     }
 
     Phase play() throws IOException, InterruptedException {
+      nodes.clear();
       nodes.deploy(VOLUME);
       agent("a").inUse = true;
       assertEquals(List.of(VOLUME), kind == Transfer.Kind.MOVE

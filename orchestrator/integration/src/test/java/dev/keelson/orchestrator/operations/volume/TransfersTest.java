@@ -24,14 +24,20 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Peer;
+import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +159,34 @@ final class TransfersTest {
   }
 
   @Test
+  void only_a_claim_of_the_same_name_gets_the_labels() throws Exception {
+    driveTo(Phase.DONE, nodes.restore(CLAIM, ""), nodes.restore(NEW, ""));
+    assertEquals("db", nodes.admin.get(PersistentVolumeClaim.TYPE, CLAIM).label("app"));
+    assertEquals("", nodes.admin.get(PersistentVolumeClaim.TYPE, NEW).label("app"));
+  }
+
+  @Test
+  void a_lost_key_fails_a_restore_and_is_not_replaced() throws Exception {
+    nodes.deploy("data");
+    new Catalog(nodes.admin).add(nodes.admin.get(PersistentVolume.TYPE, ObjectKey.of("data")), Map.of(), TwoNodes.COPY);
+    assertEquals(List.of(Phase.FAILED), driveTo(Phase.DONE, nodes.restore(CLAIM, "")));
+    assertFails("the key to the backups of volumes, is missing", () -> nodes.transfers().await("data", _ -> { }));
+    assertEquals(List.of(), nodes.admin.list(ResourceTypes.SECRETS, Selection.ALL).items());
+  }
+
+  @Test
+  @Timeout(120)
+  void a_job_without_progress_is_given_up() throws Exception {
+    var volume = nodes.restore(NEW, "b");
+    nodes.agent("b", volume).isSlow = true;
+    var job = new Job("slow", Job.Kind.RESTORE, nodes.state(volume).transfer().id(),
+        List.of(new Item(volume, 0, false, "", "", List.of())), Repository.NONE, Peer.NONE);
+    var nanos = new AtomicLong();
+    assertFails("no progress for 6 hours", () -> new Agents(new RestClient(nodes))
+        .run("b", job, _ -> { }, () -> nanos.addAndGet(Agents.STALL_MAX.toNanos() / 3)));
+  }
+
+  @Test
   void a_failed_restore_deletes_its_new_claim_and_still_reports_the_cause() throws Exception {
     var volume = nodes.restore(NEW, "b");
     nodes.agent("b", volume).failsNextJob = true;
@@ -215,8 +249,8 @@ final class TransfersTest {
     var one = new Catalog(new RestClient(nodes));
     var other = new Catalog(nodes.admin);
     var newer = new Copy("s2", "2026-01-01T00:00:00.5Z", "/backups", "other", "a", 1, false);
-    nodes.beforeWrite = () -> other.add(volume, newer);
-    one.add(volume, TwoNodes.COPY);
+    nodes.beforeWrite = () -> other.add(volume, Map.of(), newer);
+    one.add(volume, Map.of(), TwoNodes.COPY);
     assertEquals(List.of(newer, TwoNodes.COPY), other.all().getFirst().copies());
     other.remove("data", Set.of("s1"));
     assertEquals(List.of(newer), other.all().getFirst().copies());

@@ -52,18 +52,28 @@ final class TwoNodes implements Transport {
   private Instant now = Instant.EPOCH;
 
   TwoNodes(LiveApi live) {
-    admin = live.admin();
-    api = live.server().transport(User.SERVER);
+    this(live, live.server().transport(User.SERVER));
+  }
+
+  TwoNodes(LiveApi live, Transport api) {
+    this.api = api;
+    admin = new RestClient(api);
     live.awaitAccount("kube-system");
-    for (var type : List.of(ResourceTypes.PODS, ResourceTypes.PERSISTENT_VOLUME_CLAIMS,
-        ResourceTypes.PERSISTENT_VOLUMES, ResourceTypes.NODES, ResourceTypes.SECRETS)) {
-      admin.list(type, Selection.ALL).items().forEach(object -> remove(type, ObjectKey.of(object)));
-    }
     for (var node : List.of("a", "b")) {
       admin.create(ResourceTypes.NODES, "", Yaml.object("""
           metadata: {name: %s, annotations: {keelson.dev/verify-serving-certificate: "true"}}
           status: {addresses: [{type: InternalIP, address: 127.0.0.1}], conditions: [{type: Ready, status: "True"}]}
           """.formatted(node)));
+    }
+  }
+
+  /** Removes what {@link #deploy} has created, and the agents' data. */
+  void clear() {
+    beforeWrite = () -> { };
+    agents.clear();
+    for (var type :
+        List.of(ResourceTypes.PODS, ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ResourceTypes.PERSISTENT_VOLUMES)) {
+      admin.list(type, Selection.ALL).items().forEach(object -> remove(type, ObjectKey.of(object)));
     }
   }
 
@@ -103,7 +113,8 @@ final class TwoNodes implements Transport {
   }
 
   String restore(ObjectKey into, String node) throws IOException, InterruptedException {
-    var from = new BackupRecord("data", "default", "data", "local", List.of("ReadWriteOnce"), false, List.of(COPY));
+    var from = new BackupRecord("data", "default", "data", "local", List.of("ReadWriteOnce"), false, Map.of("app", "db"),
+        List.of(COPY));
     return transfers().restore(from, from.copies(), into, node, Repository.NONE);
   }
 

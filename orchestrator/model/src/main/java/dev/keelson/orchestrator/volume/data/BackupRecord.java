@@ -1,11 +1,17 @@
 package dev.keelson.orchestrator.volume.data;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The backups of a volume, and what is needed to create its claim again.
  *
+ * @param labels of the claim
  * @param copies newest first
  */
 public record BackupRecord(String volume, String namespace, String claim, String storageClass,
-    List<String> accessModes, boolean sized, List<Copy> copies) {}
+    List<String> accessModes, boolean sized, Map<String, String> labels, List<Copy> copies) {
+  public BackupRecord withCopies(List<Copy> others) {
+    return new BackupRecord(volume, namespace, claim, storageClass, accessModes, sized, labels, others);
+  }
+}

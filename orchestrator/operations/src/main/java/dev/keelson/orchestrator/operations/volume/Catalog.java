@@ -69,6 +69,10 @@ public record Catalog(ApiClient client) {
   }
 
   private Secret createKey() {
+    if (!all().isEmpty()) { // a new key would open none of their repositories
+      throw new UserError("Secret " + SECRET + ", the key to the backups of volumes, is missing; restore it from a"
+          + " backup, or start over by deleting the repositories and the ConfigMaps with the label " + LABEL);
+    }
     var key = new byte[32];
     RANDOM.nextBytes(key);
     var secret = Secret.empty().setData(Map.of(KEY, key));
@@ -77,7 +81,7 @@ public record Catalog(ApiClient client) {
   }
 
   /** Replaces an entry for the same snapshot. */
-  public void add(PersistentVolume volume, Copy copy) {
+  public void add(PersistentVolume volume, Map<String, String> claimLabels, Copy copy) {
     var _ = Conflicts.retry(() -> {
       var stored = client.find(ConfigMap.TYPE, key(volume.name()));
       var others = stored.stream().flatMap(map -> read(map).copies().stream())
@@ -87,7 +91,7 @@ public record Catalog(ApiClient client) {
       var claim = volume.spec().claimRef();
       var map = withRecord(stored.orElseGet(ConfigMap::empty), new BackupRecord(volume.name(), claim.namespace(),
           claim.name(), PersistentVolumes.storageClass(volume), List.copyOf(volume.spec().accessModes().texts()),
-          LocalStorage.isSized(volume), copies));
+          LocalStorage.isSized(volume), claimLabels, copies));
       return stored.isPresent() ? client.update(ConfigMap.TYPE, map) : client.create(ConfigMap.TYPE, NAMESPACE, map);
     });
   }
@@ -101,8 +105,7 @@ public record Catalog(ApiClient client) {
         client.deleteIfThere(ConfigMap.TYPE, key(volume), Deletion.usual().ifVersion(map.metadata().resourceVersion()));
         return map;
       }
-      return client.update(ConfigMap.TYPE, withRecord(map, new BackupRecord(
-          volume, old.namespace(), old.claim(), old.storageClass(), old.accessModes(), old.sized(), copies)));
+      return client.update(ConfigMap.TYPE, withRecord(map, old.withCopies(copies)));
     }));
   }
 

@@ -44,12 +44,13 @@ final class NewClaim {
     return TransferState.locate(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
   }
 
-  static void ensure(TransferState state) throws IOException {
+  static void ensure(TransferState state, Map<String, String> labels) throws IOException {
     var volume = state.volume();
     var present = state.client().find(PersistentVolumeClaim.TYPE, state.claim());
     if (present.isEmpty() && volume.spec().claimRef().uid().isEmpty()) {
       var claim = PersistentVolumeClaim.empty();
       claim.editMetadata().setName(state.claim().name()).editAnnotations().put(CREATED_BY, state.transfer().id());
+      claim.editMetadata().setLabels(labels);
       claim.editSpec().setVolumeName(volume.name()).setStorageClassName(volume.spec().storageClassName())
           .setAccessModes(volume.spec().accessModes()).editResources().setRequests(volume.spec().capacity());
       state.client().create(PersistentVolumeClaim.TYPE, state.claim().namespace(), claim);

@@ -32,6 +32,7 @@ public final class TransferDriver implements AutoCloseable {
   private final BooleanSupplier leads;
   private final TypedInformer<PersistentVolume> volumes;
   private final Map<Running, Thread> threads = new ConcurrentHashMap<>();
+  private final Thread sweeper = Thread.ofVirtual().name("volume-transfer-secrets").unstarted(this::sweep);
   private volatile boolean closed;
 
   private record Running(String volume, String id) {}
@@ -46,7 +47,26 @@ public final class TransferDriver implements AutoCloseable {
     var volumes = TypedInformer.start(client, PersistentVolume.TYPE, Selection.ALL, random);
     var driver = new TransferDriver(client, leads, volumes);
     volumes.listen((_, after) -> after.flatMap(TransferDriver::running).ifPresent(driver::ensureThread));
+    driver.sweeper.start();
     return driver;
+  }
+
+  /** The Secret of a killed command may hold S3 credentials. */
+  private void sweep() {
+    try {
+      while (true) {
+        Thread.sleep(TransferSecret.UNUSED_MAX);
+        try {
+          if (leads.getAsBoolean()) {
+            TransferSecret.deleteUnused(client, SystemTime.CLOCK.instant());
+          }
+        } catch (RuntimeException failed) {
+          LOG.warn("Failed to delete the Secrets of abandoned transfers; will retry: {}", Causes.of(failed));
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static Optional<Running> running(PersistentVolume volume) {
@@ -100,6 +120,7 @@ public final class TransferDriver implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    sweeper.interrupt();
     volumes.close();
     threads.values().forEach(Thread::interrupt);
   }

@@ -27,7 +27,7 @@ record TransferSecret(ApiClient client, String id) {
   private static final String KEY = "transfer";
 
   /** Far longer than a command takes between writing the Secret and the annotation. */
-  private static final Duration UNUSED_MAX = Duration.ofMinutes(10);
+  static final Duration UNUSED_MAX = Duration.ofMinutes(10);
 
   /**
    * What the Secret holds.
@@ -35,8 +35,10 @@ record TransferSecret(ApiClient client, String id) {
    * @param token authorizes the stream of a move
    * @param group the ids of the transfers, by volume, that stop their pods and commit together
    * @param pods by name, the deleted pods that no controller would create again
+   * @param labels of the claim that a restore creates
    */
-  record Content(String token, Repository repository, Map<String, String> group, Map<String, JsonNode> pods) {
+  record Content(String token, Repository repository, Map<String, String> group, Map<String, JsonNode> pods,
+      Map<String, String> labels) {
     @Override
     public String toString() {
       return "pods " + pods.keySet();
@@ -67,7 +69,7 @@ record TransferSecret(ApiClient client, String id) {
     var pods = new HashMap<>(old.pods());
     pods.put(pod.name(), pod.json());
     client.update(Secret.TYPE,
-        secret.copy().setData(data(new Content(old.token(), old.repository(), old.group(), pods))));
+        secret.copy().setData(data(new Content(old.token(), old.repository(), old.group(), pods, old.labels()))));
   }
 
   void delete() {
@@ -77,6 +79,9 @@ record TransferSecret(ApiClient client, String id) {
   /** Deletes the Secrets of commands that were killed before they had started their transfer. */
   static void deleteUnused(ApiClient client, Instant now) {
     var secrets = client.list(Secret.TYPE, new Selection(NAMESPACE, LABEL, ""));
+    if (secrets.isEmpty()) {
+      return;
+    }
     var used = client.list(PersistentVolume.TYPE, Selection.ALL).stream()
         .flatMap(volume -> TransferState.running(volume).stream()).map(Transfer::id).collect(Collectors.toSet());
     for (var secret : secrets) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.volume;
 
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.status.Refusal;
@@ -44,12 +45,11 @@ final class TransferSteps {
     var state = TransferState.read(client, volume).orElse(null);
     if (state == null || !state.transfer().id().equals(secret.id()) || state.transfer().isFinished()) {
       secret.delete();
-      TransferSecret.deleteUnused(client, clock.instant());
       return Next.NEVER;
     }
     try {
       return advance(state) ? Next.NOW : Next.SOON;
-    } catch (IOException | Refusal failed) {
+    } catch (IOException | Refusal | UserError failed) {
       if (failed instanceof Refusal refusal && Agents.isTransient(refusal)) {
         throw failed;
       }
@@ -97,7 +97,7 @@ final class TransferSteps {
   private boolean download(TransferState state) throws IOException, InterruptedException {
     var transfer = state.transfer();
     if (transfer.newClaim()) {
-      NewClaim.ensure(state);
+      NewClaim.ensure(state, jobs.secret(transfer).labels());
     }
     var snapshot = jobs.poll(state, transfer.target(), Kind.RESTORE);
     return snapshot.isPresent()

@@ -80,7 +80,8 @@ public record Transfers(RestClient client) {
         }
         var transfer = new Transfer(requireNonNull(ids.get(volume.name())), Kind.MOVE, Phase.COPYING, nodeOf(volume),
             target, "", List.of(), false, version(), "");
-        start(volume, transfer, new TransferSecret.Content(random(TOKEN_BYTES), Repository.NONE, ids, Map.of()));
+        start(volume, transfer,
+            new TransferSecret.Content(random(TOKEN_BYTES), Repository.NONE, ids, Map.of(), Map.of()));
       }
     }
     return List.copyOf(ids.keySet());
@@ -141,8 +142,10 @@ public record Transfers(RestClient client) {
     var target = choose(plan, node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node);
     var transfer = new Transfer(random(ID_BYTES), Kind.RESTORE, Phase.COPYING, plan.source(), target, from.volume(),
         snapshots, volume == null, version(), "");
+    // With the labels, an operator would mistake a claim of another name for one of its own.
+    var labels = into.equals(new ObjectKey(from.namespace(), from.claim())) ? from.labels() : Map.<String, String>of();
     var content = new TransferSecret.Content("", repository, Map.of(),
-        stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of()));
+        stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of()), labels);
     return start(volume != null ? volume : NewClaim.volume(client, from, bytes, into, transfer), transfer, content);
   }
 

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ final class VolumeFindingsTest {
   }
 
   private static BackupRecord backups(String volume, String... times) {
-    return new BackupRecord(volume, "ns", volume, "local", List.of(), false,
+    return new BackupRecord(volume, "ns", volume, "local", List.of(), false, Map.of(),
         Stream.of(times).map(time -> new Copy("s", time, "/b", "s1", "n1", 1, false)).toList());
   }
 

@@ -96,7 +96,7 @@ record Copier(RestClient client, VolumeSettings settings, String owner, InstantS
       if (!snapshot.matches("[0-9a-f]{8,64}")) {
         throw new UserError("node " + node + " reported no snapshot; see the log of its agent");
       }
-      catalog.add(claim.volume(),
+      catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()),
           new Copy(snapshot, time, settings.base(), owner, node, claim.bytes(), owner.equals(VolumeBackups.PINNED)));
       progress.accept("Backed up " + claim.key() + " as snapshot " + snapshot + " (pods paused for "
           + results.getOrDefault("pauseMillis", "0") + " ms)");

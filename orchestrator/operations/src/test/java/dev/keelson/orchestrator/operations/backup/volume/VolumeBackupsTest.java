@@ -45,6 +45,7 @@ final class VolumeBackupsTest implements Transport {
   private final RestClient client = new RestClient(this);
   private Instant now = START;
   private JobState.State outcome = JobState.State.DONE;
+  private String message = "the disk is full";
 
   @Override
   public Answer send(Request request) {
@@ -62,7 +63,7 @@ final class VolumeBackupsTest implements Transport {
     var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
     if (path.endsWith("/jobs")) {
       jobs.add(VolumeJson.read(body, Job.class));
-      return new Answer(200, VolumeJson.write(new JobState(outcome, "the disk is full", jobs.getLast().items().stream()
+      return new Answer(200, VolumeJson.write(new JobState(outcome, message, jobs.getLast().items().stream()
           .collect(Collectors.toMap(Item::volume, _ -> "%08d".formatted(jobs.size()))))));
     }
     ApiObject.of(body).editMetadata().setNamespace("kube-system");
@@ -159,6 +160,23 @@ final class VolumeBackupsTest implements Transport {
     pod("c", "d");
     copy("all", Instant.MAX);
     assertEquals("[a, c, d][b]", copied());
+  }
+
+  @Test
+  void the_catalog_has_the_labels_of_the_claim() throws Exception {
+    node("n1");
+    claim("a", "n1", "labels: {app: db}");
+    copy("all", Instant.MAX);
+    assertEquals(Map.of("app", "db"), new Catalog(client).all().getFirst().labels());
+  }
+
+  @Test
+  void the_error_of_a_node_becomes_a_short_line_that_keeps_its_remedy() throws Exception {
+    node("n1");
+    claim("a", "n1", "");
+    outcome = JobState.State.FAILED;
+    message = "hook\n\033" + "x".repeat(100_000) + "; fix it";
+    assertTrue(copy("all", Instant.MAX).orElseThrow().matches("shop/a: node n1: hook [x.]{1,1000}; fix it"));
   }
 
   @Test
