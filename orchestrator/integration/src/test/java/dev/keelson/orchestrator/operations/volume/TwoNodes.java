@@ -113,8 +113,8 @@ final class TwoNodes implements Transport {
   }
 
   String restore(ObjectKey into, String node) throws IOException, InterruptedException {
-    var from = new BackupRecord("data", "default", "data", "local", List.of("ReadWriteOnce"), false, Map.of("app", "db"),
-        List.of(COPY));
+    var from = new BackupRecord("data", "default", "data", "local", List.of("ReadWriteOnce"), false,
+        Map.of("app", "db"), List.of(COPY));
     return transfers().restore(from, from.copies(), into, node, Repository.NONE);
   }
 
