@@ -272,7 +272,7 @@ final class VolumesIT {
     cluster.create("sized", "local-sized", 2);
     server.succeeds("kubectl exec sized -- sh -c 'echo text >/data/note'");
     assertTrue(server.run(write.formatted(70)).out().contains("No space left"));
-    server.succeeds(write.formatted(30));
+    server.succeeds(write.formatted(20)); // the last pass needs room for a second copy of a recent file
 
     server.succeeds("keelson volumes move sized m1");
     cluster.awaitPod("sized", 1);
