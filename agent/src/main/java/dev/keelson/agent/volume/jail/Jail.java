@@ -12,13 +12,19 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Runs programs under bubblewrap, at low priority, so that no link or device in a volume leads to the host's data.
- * They keep the network, and root's capabilities, which owners and {@code trusted.*} attributes require.
+ * They keep the network, and the capabilities that an exact copy requires.
  */
 public final class Jail {
   private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
   private static final List<String> READABLE = List.of("/usr", "/bin", "/lib", "/lib64", "/etc/ld.so.cache",
       "/etc/resolv.conf", "/etc/hosts", "/etc/nsswitch.conf", "/etc/ssl/certs", "/etc/pki/tls/certs",
       "/etc/pki/ca-trust", "/etc/ca-certificates", "/var/lib/ca-certificates");
+  /**
+   * Without SYS_ADMIN, {@code trusted.*} attributes are invisible, and a copy would silently lack them. The last three
+   * are for the rsync daemon.
+   */
+  private static final List<String> CAPABILITIES = List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "MKNOD",
+      "SETFCAP", "SYS_ADMIN", "SYS_CHROOT", "SETGID", "SETUID");
   private static final int KILL_ATTEMPTS = 100;
   private static final Duration KILL_PAUSE = Duration.ofMillis(100);
 
@@ -29,8 +35,9 @@ public final class Jail {
     var inside = "/program/" + program.getFileName();
     var words = new ArrayList<>(List.of(find("nice").toString(), "-n10", find("ionice").toString(), "-t", "-c2", "-n7",
         find("bwrap").toString(), "--die-with-parent", "--new-session", "--unshare-pid", "--unshare-ipc",
-        "--cap-add", "ALL", "--dev-bind", "/dev/null", "/dev/null", "--tmpfs", "/tmp",
+        "--cap-drop", "ALL", "--dev-bind", "/dev/null", "/dev/null", "--tmpfs", "/tmp",
         "--ro-bind", program.toString(), inside));
+    CAPABILITIES.forEach(name -> words.addAll(List.of("--cap-add", "CAP_" + name)));
     READABLE.forEach(path -> words.addAll(List.of("--ro-bind-try", path, path)));
     for (var bind : binds) {
       words.addAll(List.of(bind.writable() ? "--bind" : "--ro-bind", bind.host().toString(), bind.inside()));

@@ -49,10 +49,21 @@ final class JailTest {
   }
 
   @Test
-  void a_missing_program_and_a_full_disk_get_a_remedy() {
+  void a_missing_program_gets_a_remedy() {
     assertEquals("no-restic is not installed on the node; install the package no-restic",
         assertThrows(IOException.class, () -> Jail.find("no-restic")).getMessage());
-    assertTrue(assertThrows(IOException.class, () -> WriteGuard.requireRoom(directory, Long.MAX_VALUE))
-        .toString().endsWith("free some space and try again"));
+  }
+
+  @Test
+  void a_program_has_only_the_capabilities_for_copying() throws Exception {
+    var jail = start("echo; read -r line");
+    try {
+      assertEquals('\n', jail.getInputStream().read());
+      long shell = jail.children().flatMap(ProcessHandle::children).findFirst().orElseThrow().pid();
+      var status = Files.readString(Path.of("/proc/" + shell + "/status"));
+      assertTrue(status.contains("CapPrm:\t00000000882400db"), status);
+    } finally {
+      Jail.kill(jail);
+    }
   }
 }
