@@ -13,7 +13,6 @@ import dev.keelson.agent.pod.environment.EnvFile;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
-import dev.keelson.agent.volume.home.Gate;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -101,10 +100,6 @@ public final class Volumes implements AutoCloseable {
 
   public Homes homes() {
     return homes;
-  }
-
-  public Gate gate() {
-    return homes.gate();
   }
 
   /** For the registry of plugins. */

@@ -139,6 +139,7 @@ final class VolumeMoveTest {
     run(target, Job.Kind.SEAL, Job.Kind.RECEIVE);
     run(source, Job.Kind.SEND_LAST);
     assertEquals(Map.of("v", home("b").toString()), await(target, job(Job.Kind.FLUSH)).results());
+    run(target, Job.Kind.RECEIVE);
     fails(source, Job.Kind.SEND_LAST, "does not expect this stream");
     enter(Phase.COMMITTED, "b");
     fails(target, Job.Kind.ABORT, "is not at the step ABORT");

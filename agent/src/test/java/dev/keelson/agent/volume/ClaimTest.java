@@ -206,7 +206,7 @@ final class ClaimTest {
     assertTrue(stage.refusal(pod).endsWith("is being moved or restored"));
     claim(spec);
     assertEquals(home, stage.place(pod));
-    assertEquals(1, stage.volumes.gate().users("pv", List.of(Pod.of(pod))).size());
+    assertEquals(1, stage.volumes.homes().gate().awaitUsers("pv", () -> List.of(Pod.of(pod))).size());
     Files.delete(home);
     assertTrue(stage.refusal(pod).contains(home + " does not exist"));
   }

@@ -39,8 +39,8 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
   record Undo(List<String> cgroups, List<Hook> hooks) {}
 
   /** Of the pods that use a volume now. */
-  List<Path> cgroups(String volume) {
-    return gate.users(volume, pods.active()).stream().map(pods::cgroup).toList();
+  List<Path> cgroups(String volume) throws IOException, InterruptedException {
+    return gate.awaitUsers(volume, pods::active).stream().map(pods::cgroup).toList();
   }
 
   /**
@@ -55,7 +55,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
       var users = new LinkedHashMap<String, Pod>();
       for (var volume : new TreeSet<>(volumes)) {
         held.push(gate.block(volume));
-        gate.users(volume, pods.active()).forEach(pod -> users.put(pod.uid(), pod));
+        gate.awaitUsers(volume, pods::active).forEach(pod -> users.put(pod.uid(), pod));
       }
       if (users.isEmpty()) {
         work.run();

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,7 +104,7 @@ final class Restic {
   /** Creates the repository, which must be absent. */
   void init() throws IOException, InterruptedException {
     if (directory().isPresent()) {
-      WriteGuard.requireRoom(Path.of(repository.base()), 0);
+      WriteGuard.requireRoom(Path.of(repository.base()));
       var _ = Jail.find("restic"); // without restic, no directory is left behind
       Files.createDirectories(Path.of(location));
     }
@@ -177,19 +176,9 @@ final class Restic {
     if (growing.isEmpty()) {
       return Exit.await(start(binds, true, arguments), output);
     }
-    WriteGuard.requireRoom(growing.get(), 0);
+    WriteGuard.requireRoom(growing.get());
     var process = start(binds, true, arguments);
-    var full = new AtomicBoolean();
-    try (var _ = WriteGuard.start(growing.get(), () -> {
-      full.set(true);
-      Jail.kill(process);
-    })) {
-      var exit = Exit.await(process, output);
-      if (full.get()) {
-        throw WriteGuard.full(growing.get());
-      }
-      return exit;
-    }
+    return WriteGuard.during(growing.get(), growing.get(), () -> Jail.kill(process), () -> Exit.await(process, output));
   }
 
   /** Removes the locks if all are stale, and returns whether they were. */

@@ -9,15 +9,18 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** Finds the pods that use a local volume, and delays new ones. A pod uses a volume once it has a link to the data. */
 public final class Gate {
   private static final String LINKS = "volumes/kubernetes.io~local-volume";
+  private static final Duration STOP_POLL = Duration.ofMillis(50);
+  private static final Duration STOP_WAIT_MAX = Duration.ofMinutes(2);
 
   private final Path pods;
   private final Path volumes;
@@ -46,13 +49,29 @@ public final class Gate {
     notifyAll();
   }
 
-  /** Those of the given pods that use the volume. */
-  public List<Pod> users(String volume, Collection<Pod> active) {
-    return active.stream().filter(pod -> uses(pods.resolve(pod.uid()), volumes.resolve(volume))).toList();
+  /**
+   * The active pods that use the volume, once no other does. A pod that was deleted by force is no longer active, but
+   * can write until its containers have stopped; its links are removed after that.
+   */
+  public List<Pod> awaitUsers(String volume, Supplier<List<Pod>> active) throws IOException, InterruptedException {
+    for (long left = STOP_WAIT_MAX.dividedBy(STOP_POLL); left > 0; left--) {
+      var uids = linked(volumes.resolve(volume));
+      var users = active.get().stream().filter(pod -> uids.contains(pod.uid())).toList();
+      if (users.size() == uids.size()) {
+        return users;
+      }
+      Thread.sleep(STOP_POLL);
+    }
+    throw new IOException("a deleted or terminated pod has not released volume " + volume + "; see the agent's log");
   }
 
   boolean isUsed(Path home) throws IOException {
-    return OwnedFiles.entries(pods).stream().filter(Files::isDirectory).anyMatch(pod -> uses(pod, home));
+    return !linked(home).isEmpty();
+  }
+
+  private List<String> linked(Path home) throws IOException {
+    return OwnedFiles.entries(pods).stream().filter(pod -> Files.isDirectory(pod) && uses(pod, home))
+        .map(pod -> String.valueOf(pod.getFileName())).toList();
   }
 
   private static boolean uses(Path pod, Path home) {

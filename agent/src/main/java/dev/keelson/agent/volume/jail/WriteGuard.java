@@ -1,77 +1,86 @@
 package dev.keelson.agent.volume.jail;
 
+import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a long copy from filling the disk, and from piling up dirty pages that would delay the store's fsyncs. */
 public final class WriteGuard {
-  private static final Logger LOG = LoggerFactory.getLogger(WriteGuard.class);
   private static final long RESERVE_BYTES = 512L << 20;
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
+  /** Writes to the destination. */
+  @FunctionalInterface
+  public interface Copy<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
   private WriteGuard() {}
 
-  /** Syncs the destination every second until it is closed, and calls {@code onFull} once if it takes no more. */
-  public static Closeable start(Path destination, Runnable onFull) {
-    return start(destination, destination, onFull);
+  /**
+   * Syncs the destination every second during a copy. If that fails or the disk is full, calls {@code stop} and throws,
+   * even if the copy has just succeeded: the kernel reports a failed write to only one sync.
+   *
+   * @param disk must keep its reserve; a destination with a size limit of its own may fill up
+   */
+  public static <T> T during(Path destination, Path disk, Runnable stop, Copy<T> copy)
+      throws IOException, InterruptedException {
+    var finished = new CountDownLatch(1);
+    var failure = CompletableFuture.supplyAsync(() -> watch(destination, disk, stop, finished),
+        Thread.ofPlatform().name("write guard").daemon()::start);
+    T result;
+    try (Closeable _ = finished::countDown) {
+      result = copy.run();
+    } catch (IOException | InterruptedException failed) {
+      check(failure.join());
+      throw failed;
+    }
+    check(failure.join());
+    return result;
   }
 
-  /** For a destination with a size limit of its own, which may fill up as long as {@code disk} has room. */
-  public static Closeable start(Path destination, Path disk, Runnable onFull) {
-    var closed = new CountDownLatch(1);
-    Thread.ofPlatform().name("write guard").daemon().start(() -> {
-      try {
-        while (!closed.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
-          if (isFull(destination, disk) && closed.getCount() > 0) {
-            onFull.run();
-            return;
-          }
-        }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-      }
-    });
-    return closed::countDown;
+  private static void check(Optional<Exception> failure) throws IOException {
+    if (failure.isPresent()) {
+      throw new IOException(failure.get().getMessage(), failure.get());
+    }
   }
 
-  private static boolean isFull(Path destination, Path disk) throws InterruptedException {
+  private static Optional<Exception> watch(Path destination, Path disk, Runnable stop, CountDownLatch finished) {
     try {
-      if (Files.getFileStore(disk).getUsableSpace() < RESERVE_BYTES) {
-        return true;
+      while (!finished.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
+        requireRoom(disk);
+        sync(destination);
       }
-      sync(destination);
-    } catch (IOException failed) {
-      // The kernel reports a failed write to only one sync, so the writer's own would succeed.
-      if (Files.exists(destination)) {
-        LOG.warn("Failed to sync {}; stopping the copy: {}", destination, failed.getMessage());
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Throws unless so many bytes fit beside the reserve. */
-  public static void requireRoom(Path destination, long bytes) throws IOException {
-    if (Files.getFileStore(destination).getUsableSpace() - RESERVE_BYTES < bytes) {
-      throw full(destination);
+      return Optional.empty();
+    } catch (IOException | InterruptedException failed) {
+      stop.run();
+      return Optional.of(failed);
     }
   }
 
-  public static IOException full(Path destination) {
-    return new IOException("the disk of " + destination + " is too full, as " + (RESERVE_BYTES >> 20)
-        + " MiB must remain free; free some space and try again");
+  /** Throws unless the reserve is free. */
+  public static void requireRoom(Path destination) throws IOException {
+    if (Files.getFileStore(destination).getUsableSpace() < RESERVE_BYTES) {
+      throw new IOException("the disk of " + destination + " is too full, as " + (RESERVE_BYTES >> 20)
+          + " MiB must remain free; free some space and try again");
+    }
   }
 
   /** Makes everything in the file system of the destination durable. */
   public static void sync(Path destination) throws IOException, InterruptedException {
-    Tools.HERE.run("sync", "-f", destination.toString());
+    try {
+      Tools.HERE.run("sync", "-f", destination.toString());
+    } catch (ToolFailure failed) {
+      throw new IOException("failed to write to the disk (" + failed.getMessage()
+          + "); check the disk and the kernel's log, and try again", failed);
+    }
   }
 }

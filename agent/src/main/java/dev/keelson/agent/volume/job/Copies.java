@@ -1,5 +1,6 @@
 package dev.keelson.agent.volume.job;
 
+import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.volume.home.Gate;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.WriteGuard;
@@ -50,19 +51,14 @@ record Copies(Homes homes, Gate gate, Surroundings node) {
   }
 
   private List<String> names(String below) throws IOException {
-    var directory = homes.directory().resolve(below);
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (var entries = Files.list(directory)) {
-      return entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
-    }
+    return OwnedFiles.entries(homes.directory().resolve(below)).stream()
+        .map(entry -> String.valueOf(entry.getFileName())).toList();
   }
 
   /** Creates an empty partial copy in place of any incoming one, and returns the directory of its data. */
   Path begin(Spare incoming, Item item) throws IOException, InterruptedException {
     delete(incoming);
-    WriteGuard.requireRoom(homes.directory(), 0);
+    WriteGuard.requireRoom(homes.directory());
     var partial = path(incoming.as(Spare.Role.PARTIAL));
     createParent(partial);
     homes.create(partial, item.bytes(), item.sized());
@@ -80,7 +76,7 @@ record Copies(Homes homes, Gate gate, Surroundings node) {
       if (!hasHome(held.volume())) {
         return List.of();
       }
-      var users = gate.users(held.volume(), node.activePods());
+      var users = gate.awaitUsers(held.volume(), node::activePods);
       if (users.isEmpty()) {
         rename(homes.home(held.volume()), path(held));
       }
@@ -118,7 +114,7 @@ record Copies(Homes homes, Gate gate, Surroundings node) {
   private void setHomeAside(String volume, String transfer) throws IOException, InterruptedException {
     try (var _ = gate.block(volume)) {
       if (hasHome(volume)) {
-        var users = gate.users(volume, node.activePods());
+        var users = gate.awaitUsers(volume, node::activePods);
         if (!users.isEmpty()) {
           throw new IOException("pod " + users.getFirst().name() + " uses an old copy of " + volume + "; delete it");
         }

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +44,9 @@ final class Receiver {
   private final byte[] token;
   private @Nullable Rsync last;
   private boolean isRevoked;
+  private int streams;
+  /** After a failed write, files may lack their content although their size and mtime are right. */
+  private volatile @Nullable IOException failure;
 
   Receiver(Jail jail, Path volumes, Path data, Job job) {
     this.jail = jail;
@@ -78,12 +80,33 @@ final class Receiver {
   }
 
   void serve(Supplier<Link> accept) throws IOException, InterruptedException {
-    WriteGuard.requireRoom(volumes, 0);
-    try (var rsync = start(); var link = accept.get(); var _ = WriteGuard.start(data, volumes, rsync::close)) {
-      int code = rsync.run(link, _ -> {});
+    WriteGuard.requireRoom(volumes);
+    var rsync = start();
+    try (rsync; var link = accept.get()) {
+      relay(rsync, link);
+    } finally {
+      synchronized (this) {
+        streams--;
+        notifyAll();
+      }
+    }
+  }
+
+  private void relay(Rsync rsync, Link link) throws InterruptedException {
+    try {
+      int code = WriteGuard.during(data, volumes, rsync::close, () -> rsync.run(link, _ -> {}));
       if (code != 0 && !rsync.firstError().isEmpty()) {
         LOG.warn("The rsync daemon for {} exited with code {}: {}", data, code, rsync.firstError());
       }
+    } catch (IOException failed) {
+      failure = failed;
+    }
+  }
+
+  private void requireIntact() throws IOException {
+    var failed = failure;
+    if (failed != null) {
+      throw failed;
     }
   }
 
@@ -92,18 +115,31 @@ final class Receiver {
     if (isRevoked) {
       throw unexpected();
     }
+    requireIntact();
     if (last != null) {
       last.close();
     }
     last = new Rsync(jail.start(
         List.of(new Bind(data, "/data", true), new Bind(configuration(volumes), "/rsyncd.conf", false)),
         Map.of(), List.of("rsync", "--server", "--daemon", "--config=/rsyncd.conf", ".")));
+    streams++;
     return last;
   }
 
-  /** Refuses further streams, and returns the last one, which may still be running. */
-  synchronized Optional<Rsync> revoke() {
+  /** Refuses further streams, and waits for those that run. Returns whether the last one succeeded. */
+  synchronized boolean drain() throws IOException, InterruptedException {
     isRevoked = true;
-    return Optional.ofNullable(last);
+    while (streams > 0) {
+      wait();
+    }
+    requireIntact();
+    return last != null && last.awaitExit() == 0;
+  }
+
+  synchronized void stop() {
+    isRevoked = true;
+    if (last != null) {
+      last.close();
+    }
   }
 }

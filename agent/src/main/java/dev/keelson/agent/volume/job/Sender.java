@@ -50,8 +50,8 @@ final class Sender {
     var node = copies.node();
     var data = copies.homes().open(copies.homes().home(item.volume()), item.sized());
     forget(item.volume());
-    var changes =
-        Changes.begin(data, copies.gate().users(item.volume(), node.activePods()).stream().map(node::cgroup).toList());
+    var users = copies.gate().awaitUsers(item.volume(), node::activePods);
+    var changes = Changes.begin(data, users.stream().map(node::cgroup).toList());
     pass(job, List.of(source(data)), progress, TIMEOUT, "--delete", "--ignore-times");
     sinceLivePass.put(Spare.of(job, Spare.Role.HELD), changes);
   }

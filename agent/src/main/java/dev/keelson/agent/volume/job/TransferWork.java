@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The steps of moves and restores. The caller holds the volume's job lock, and has checked that the step is due. */
@@ -52,10 +51,7 @@ final class TransferWork {
         WriteGuard.sync(copies.homes().open(copies.path(incoming), item.sized()));
         return Map.of(item.volume(), Homes.data(copies.homes().home(item.volume()), item.sized()).toString());
       }
-      case ACTIVATE -> {
-        var _ = drain(item.volume()); // A former leader may have repeated the last pass.
-        copies.activate(incoming);
-      }
+      case ACTIVATE -> copies.activate(incoming);
       default -> throw new IllegalArgumentException(job.kind() + " is not a step of a transfer");
     }
     return Map.of();
@@ -64,22 +60,11 @@ final class TransferWork {
   private String restore(Job job, Spare incoming, Consumer<String> progress) throws IOException, InterruptedException {
     var volumes = copies.homes().directory();
     var data = copies.begin(incoming, job.items().getFirst());
-    var thread = Thread.currentThread();
-    var full = new AtomicBoolean();
-    try (var _ = WriteGuard.start(data, volumes, () -> {
-      full.set(true);
-      thread.interrupt();
-    })) {
-      var snapshot = backups.restore(job, data, progress);
-      WriteGuard.sync(data);
-      copies.finish(incoming);
-      return snapshot;
-    } catch (IOException | InterruptedException failed) {
-      if (full.get()) {
-        throw new IOException(WriteGuard.full(volumes).getMessage(), failed);
-      }
-      throw failed;
-    }
+    var snapshot =
+        WriteGuard.during(data, volumes, Thread.currentThread()::interrupt, () -> backups.restore(job, data, progress));
+    WriteGuard.sync(data);
+    copies.finish(incoming);
+    return snapshot;
   }
 
   private void expect(Job job, Item item, Spare incoming) throws IOException, InterruptedException {
@@ -87,17 +72,18 @@ final class TransferWork {
     if (known != null && known.accepts(job.transfer(), job.peer().token())) {
       return;
     }
-    if (known == null && copies.has(incoming)) {
+    if (copies.has(incoming)) {
+      if (known != null) {
+        return; // It has been flushed, and must not change again.
+      }
       // After a power cut, files can have the right size and mtime but lack their content.
       throw new IOException("the target's agent has restarted during the copy; start the move again");
     }
     stopStreams(item.volume());
     var volumes = copies.homes().directory();
     Receiver.prepare(volumes);
-    if (!copies.has(incoming)) {
-      copies.begin(incoming, item);
-      copies.finish(incoming);
-    }
+    copies.begin(incoming, item);
+    copies.finish(incoming);
     var data = copies.homes().open(copies.path(incoming), item.sized());
     receivers.put(item.volume(), new Receiver(jail, volumes, data, job));
   }
@@ -114,14 +100,13 @@ final class TransferWork {
     }
   }
 
-  /** Waits until nothing can write to the incoming copy. Returns whether the last stream succeeded. */
-  private boolean drain(String volume) throws InterruptedException {
-    var last = Optional.ofNullable(receivers.get(volume)).flatMap(Receiver::revoke);
-    return last.isPresent() && last.get().awaitExit() == 0;
+  private boolean drain(String volume) throws IOException, InterruptedException {
+    var receiver = receivers.get(volume);
+    return receiver != null && receiver.drain();
   }
 
   private void stopStreams(String volume) {
-    Optional.ofNullable(receivers.remove(volume)).flatMap(Receiver::revoke).ifPresent(Rsync::close);
+    Optional.ofNullable(receivers.remove(volume)).ifPresent(Receiver::stop);
   }
 
   void cleanUp(String volume, CleanupPlan plan) throws IOException, InterruptedException {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -129,11 +130,27 @@ final class HomesTest {
   }
 
   @Test
-  void the_users_of_a_volume_are_the_pods_with_a_link_to_it() throws IOException {
+  void the_users_of_a_volume_are_the_pods_with_a_link_to_it() throws Exception {
     link("u1", Homes.data(home, true));
     link("u2", homes.home("pv2"));
     var pods = Stream.of("u1", "u2", "u3").map(uid -> Pod.of(FakeApi.json("{'metadata': {'uid': '" + uid + "'}}")));
-    assertEquals(List.of("u1"), homes.gate().users("pv", pods.toList()).stream().map(Pod::uid).toList());
+    assertEquals(List.of("u1"), homes.gate().awaitUsers("pv", pods::toList).stream().map(Pod::uid).toList());
+  }
+
+  @Test
+  @Timeout(60)
+  void a_pod_that_was_deleted_by_force_is_awaited() throws Exception {
+    var link = link("deleted", home);
+    var rounds = new CountDownLatch(2);
+    var users = new FutureTask<>(() -> homes.gate().awaitUsers("pv", () -> {
+      rounds.countDown();
+      return List.of();
+    }));
+    Thread.ofPlatform().start(users);
+    rounds.await();
+    assertFalse(users.isDone());
+    Files.delete(link);
+    assertEquals(List.of(), users.get());
   }
 
   @Test
