@@ -108,8 +108,7 @@ public final class Homes {
   }
 
   private void createSized(Path home, long bytes) throws IOException, InterruptedException {
-    var own = Set.of(MOUNT, DiskImage.FILE, ProjectQuotas.FILE, ProjectQuotas.FILE + ".new", SIZE + ".new");
-    if (!OwnedFiles.entries(home).stream().allMatch(entry -> own.contains(entry.getFileName().toString()))) {
+    if (hasOtherFiles(home)) {
       throw new IOException(home + " already contains other data; move it away");
     }
     delete(home);
@@ -129,6 +128,17 @@ public final class Homes {
       delete(home);
       throw failed;
     }
+  }
+
+  private static boolean hasOtherFiles(Path home) throws IOException {
+    var own = Set.of(MOUNT, DiskImage.FILE, ProjectQuotas.FILE, ProjectQuotas.FILE + ".new", SIZE, SIZE + ".new");
+    return OwnedFiles.entries(home).stream().anyMatch(entry -> !own.contains(entry.getFileName().toString()));
+  }
+
+  /** Whether a sized home is absent, incomplete or without data. */
+  public boolean isEmpty(Path home) throws IOException, InterruptedException {
+    return !hasOtherFiles(home)
+        && OwnedFiles.entries(Files.exists(home.resolve(SIZE)) ? open(home, true) : data(home, true)).isEmpty();
   }
 
   private void requireRoom(long bytes) throws IOException {

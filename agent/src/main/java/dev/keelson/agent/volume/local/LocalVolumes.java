@@ -120,6 +120,7 @@ public final class LocalVolumes implements AutoCloseable {
         reportRoom();
       } else if (task.type().equals(StorageClass.TYPE)) {
         provisioner.offer();
+        provisioner.deleteAbandoned();
       } else if (task.type().equals(PersistentVolume.TYPE)) {
         var volume = volumes.lister().get(task.key()).or(() -> Optional.ofNullable(gone.get(task.key())));
         if (volume.isPresent()) {

@@ -24,7 +24,7 @@ final class NodeRoom {
   private final ReentrantLock lock = new ReentrantLock();
   private boolean allocated;
 
-  /** Creates a sized volume; returns whether it is new. */
+  /** Creates or deletes a sized volume; returns whether anything has changed. */
   interface Allocation {
     boolean run() throws IOException, InterruptedException;
   }

@@ -1,6 +1,8 @@
 package dev.keelson.agent.volume.local;
 
+import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.base.file.FileSync;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -17,6 +19,7 @@ import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
 
 /**
  * Creates and deletes the volumes of one node. Repeated requests have no further effect.
@@ -26,6 +29,8 @@ import java.nio.file.Files;
 record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes, NodeRoom room, EventRecorder events) {
   /** With a status code from here on, the request may have succeeded all the same. */
   private static final int SERVER_ERRORS = 500;
+  /** Has an empty file for each sized home whose PersistentVolume may not have been created. */
+  private static final String PENDING = ".pending";
 
   /** Makes the storage class, unless it is there; claims get it that name none, unless they get another already. */
   void offer() {
@@ -62,19 +67,45 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
       throws IOException, InterruptedException {
     var name = LocalVolume.name(claim);
     var home = homes.home(name);
-    if (reader.list(PersistentVolume.TYPE, Selection.ofFields("metadata.name=" + name)).stream()
-        .anyMatch(volume -> volume.name().equals(name))) {
+    if (find(name).isPresent()) {
       return false; // if its data is missing, an empty directory would let pods start without it
     }
     boolean fresh = !Files.isDirectory(home);
+    var pending = homes.directory().resolve(PENDING, name);
+    if (fresh && LocalStorage.isSized(storageClass)) {
+      Files.createDirectories(pending.resolveSibling(""));
+      FileSync.sync(Files.writeString(pending, ""));
+    }
     homes.create(home, VolumeClaims.requested(claim).value(), LocalStorage.isSized(storageClass));
     try {
-      return client.createIfAbsent(PersistentVolume.TYPE, "", LocalVolume.of(claim, storageClass, node, home));
+      if (!client.createIfAbsent(PersistentVolume.TYPE, "", LocalVolume.of(claim, storageClass, node, home))) {
+        return false;
+      }
+      Files.deleteIfExists(pending);
+      return true;
     } catch (Refusal refused) {
       if (fresh && refused.code() < SERVER_ERRORS) {
         homes.delete(home); // nothing refers to it, and the claim may be deleted before the next try
       }
       throw refused;
+    }
+  }
+
+  private Optional<PersistentVolume> find(String name) {
+    return reader.list(PersistentVolume.TYPE, Selection.ofFields("metadata.name=" + name)).stream()
+        .filter(volume -> volume.name().equals(name)).findAny();
+  }
+
+  /** Frees the space that an earlier agent allocated for volumes which it did not get to create. */
+  void deleteAbandoned() throws IOException, InterruptedException {
+    for (var pending : OwnedFiles.entries(homes.directory().resolve(PENDING))) {
+      var name = String.valueOf(pending.getFileName());
+      var _ = room.allocate(() -> {
+        if (find(name).flatMap(LocalStorage::node).filter(node::equals).isEmpty() && homes.isEmpty(homes.home(name))) {
+          homes.delete(homes.home(name));
+        }
+        return Files.deleteIfExists(pending);
+      });
     }
   }
 

@@ -182,6 +182,7 @@ final class ProvisionerTest {
     api.with(ResourceTypes.STORAGE_CLASSES, sized + "'true'}}");
     provisioner.homes().keepFree(all -> all);
     assertTrue(assertThrows(IOException.class, () -> provisioner.make(claim)).toString().contains("room for 0 MiB"));
+    assertTrue(Files.exists(directory.resolve(".pending/pvc-c1")));
     assertNothingWasMade();
   }
 
@@ -192,5 +193,22 @@ final class ProvisionerTest {
     var node = Node.of(FakeApi.json("{'status': {'nodeInfo': {'kubeletVersion': 'v2'}}}"));
     VolumeAnnotations.put(node, LocalStorage.ROOM, annotation);
     assertEquals(expected, NodeRoom.isOutdated(node, room));
+  }
+
+  @Test
+  void an_allocation_is_freed_only_if_it_is_pending_empty_and_without_a_volume() throws Exception {
+    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
+    var names = List.of("abandoned", "pvc-c1", "written", "retained");
+    var pending = Files.createDirectory(directory.resolve(".pending"));
+    for (var name : names) {
+      Files.createDirectories(directory.resolve(name, "mnt/data"));
+      Files.writeString(directory.resolve(name, "size"), "1");
+      Files.createFile(pending.resolve(name));
+    }
+    Files.createFile(directory.resolve("written/mnt/data/file"));
+    Files.delete(pending.resolve("retained"));
+    provisioner.deleteAbandoned();
+    assertEquals(List.of("abandoned"), names.stream().filter(name -> !Files.exists(directory.resolve(name))).toList());
+    assertFalse(Files.exists(pending.resolve("pvc-c1")));
   }
 }
