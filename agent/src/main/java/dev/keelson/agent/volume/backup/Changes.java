@@ -9,6 +9,7 @@ import dev.keelson.base.time.SystemTime;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +30,9 @@ public final class Changes {
   /** Some file systems store whole seconds, and the kernel's clock for files lags. */
   private static final long GRANULARITY_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long CLOCK_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-  private static final int PATH_BYTES_MAX = 4_096;
+  /** The kernel's limit of 4,096, less room for the jail's mount point and rsync's temporary names. */
+  private static final int PATH_BYTES_MAX = 4_000;
+  private static final int PATH_BYTES_SHOWN = 60;
   private static final long ODD_MULTIPLIER = 0x9e3779b97f4a7c15L;
 
   private final LongSupplier clock;
@@ -131,8 +134,9 @@ public final class Changes {
         var bytes = name.bytes();
         int length = parent.pathLength() + bytes.length;
         if (length >= PATH_BYTES_MAX) {
-          throw new IOException(data + " has a path of " + PATH_BYTES_MAX + " bytes or more, which cannot be copied;"
-              + " shorten or delete it");
+          throw new IOException(data + " has a path of " + PATH_BYTES_MAX + " bytes or more, which cannot be copied ("
+              + Exit.brief(new String(path, 0, PATH_BYTES_SHOWN, StandardCharsets.UTF_8))
+              + "...); shorten or delete it");
         }
         System.arraycopy(bytes, 0, path, parent.pathLength(), bytes.length);
         long identity = mix(parent.identity(), status.inode());

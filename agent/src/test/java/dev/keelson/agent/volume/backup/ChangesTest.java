@@ -108,4 +108,17 @@ final class ChangesTest {
     ahead.set(0);
     BackupFixture.fails("clock was set back", () -> listed(changes));
   }
+
+  @Test
+  void a_path_that_is_too_long_to_copy_is_named() throws Exception {
+    var changes = Changes.begin(directory, List.of());
+    var half = ("d".repeat(199) + "/").repeat(10);
+    file("lower/" + half + "file");
+    var moved = Files.move(directory.resolve("lower"), file("upper/" + half + "file").resolveSibling("lower"));
+    try {
+      BackupFixture.fails("cannot be copied (upper/ddd", () -> listed(changes));
+    } finally {
+      Files.move(moved, directory.resolve("lower"));
+    }
+  }
 }
