@@ -268,11 +268,10 @@ final class VolumesIT {
 
   @Test
   void a_sized_claim_is_limited_moved_and_expanded() {
-    var write = "kubectl exec sized -- dd if=/dev/zero of=/data/large bs=1M count=%d conv=fsync 2>&1";
+    var write = "kubectl exec sized -- dd if=/dev/urandom of=/data/large bs=1M count=%d conv=fsync 2>&1";
     cluster.create("sized", "local-sized", 2);
     server.succeeds("kubectl exec sized -- sh -c 'echo text >/data/note'");
     assertTrue(server.run(write.formatted(70)).out().contains("No space left"));
-    server.succeeds(write.formatted(20)); // the last pass needs room for a second copy of a recent file
 
     server.succeeds("keelson volumes move sized m1");
     cluster.awaitPod("sized", 1);

@@ -159,16 +159,18 @@ final class VolumeMoveTest {
   }
 
   @Test
-  void a_volume_in_a_disk_image_moves_while_it_is_mounted() throws Exception {
+  void a_mounted_disk_image_moves_without_room_for_two_versions_of_a_file() throws Exception {
     assumeTrue(Files.exists(Path.of("/dev/loop-control")), "needs loop devices");
     sized = true;
     parts.add(() -> new Mounting(new NativeLinux()).clear(directory));
     var homes = new Homes(directory.resolve("a/volumes"));
     homes.delete(home("a"));
     homes.create(home("a"), 32 << 20, true);
-    var expected = shell("a", "cd mnt/data\n" + CONTENT + LISTING);
+    var writeLarge = "cd mnt/data; head -c 16M /dev/urandom > large\n";
+    shell("a", writeLarge + CONTENT);
     run(target, Job.Kind.RECEIVE);
     run(source, Job.Kind.SEND);
+    var expected = shell("a", writeLarge + LISTING);
     enter(Phase.STOPPING, "a");
     run(source, Job.Kind.SEAL, Job.Kind.SEND_LAST);
     assertEquals(Map.of("v", home("b") + "/mnt/data"), await(target, job(Job.Kind.FLUSH)).results());

@@ -56,18 +56,29 @@ final class Sender {
     sinceLivePass.put(Spare.of(job, Spare.Role.HELD), changes);
   }
 
-  /** Copies the sealed data. Size and mtime, by which rsync skips files, do not reveal every write. */
+  /** Copies the sealed data. */
   void sendLast(Job job, Consumer<String> progress) throws IOException, InterruptedException {
     var held = Spare.of(job, Spare.Role.HELD);
     var data = copies.homes().open(copies.path(held), job.items().getFirst().sized());
-    var changes = sinceLivePass.get(held);
+    // In a partial copy, so that it is cleaned up after a kill.
+    var scratch = Files.createDirectories(copies.path(held.as(Spare.Role.PARTIAL)));
+    try {
+      sendChanges(job, data, scratch.resolve("changed"), progress);
+    } catch (NoRoom _) {
+      // rsync writes a file beside its old version. Doing so in place would corrupt former hard links.
+      pass(job, List.of(source(Files.createDirectories(scratch.resolve("empty")))), progress, TIMEOUT, "--delete");
+      pass(job, List.of(source(data)), progress, TIMEOUT);
+    }
+  }
+
+  /** Size and mtime, by which rsync skips files, do not reveal every write. */
+  private void sendChanges(Job job, Path data, Path list, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    var changes = sinceLivePass.get(Spare.of(job, Spare.Role.HELD));
     if (changes == null) {
       pass(job, List.of(source(data)), progress, CHECKSUM_TIMEOUT, "--delete", "--checksum");
       return;
     }
-    // In a partial copy, so that it is cleaned up after a kill.
-    var scratch = held.as(Spare.Role.PARTIAL);
-    var list = Files.createDirectories(copies.path(scratch)).resolve("changed");
     try (var names = new DottedNames(new BufferedOutputStream(Files.newOutputStream(list)))) {
       changes.list(data, names);
     }
@@ -105,9 +116,19 @@ final class Sender {
     }
     // A target that is full, down or restarted refuses another stream with a better reason than rsync has.
     copies.node().connect(job.peer(), job.transfer()).close();
-    boolean full = error.contains("No space left") || error.contains("quota exceeded");
-    throw new IOException("failed to copy the volume to node " + job.peer().node() + " (" + error + "); "
-        + (full ? "expand the claim or free space there" : "fix the cause") + ", and start the move again");
+    var failure = "failed to copy the volume to node " + job.peer().node() + " (" + error + "); ";
+    throw error.contains("No space left") || error.contains("quota exceeded")
+        ? new NoRoom(failure + "expand the claim or free space there, and start the move again")
+        : new IOException(failure + "fix the cause, and start the move again");
+  }
+
+  /** The target's copy has reached its size limit. */
+  private static final class NoRoom extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NoRoom(String message) {
+      super(message);
+    }
   }
 
   /** Prefixes each name with "./", because rsync takes those that begin with # or ; for comments. */
