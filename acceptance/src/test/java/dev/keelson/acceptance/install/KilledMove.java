@@ -31,7 +31,9 @@ record KilledMove(Step step, Victim victim) {
         .formatted(VolumeCluster.VOLUMES, volume));
     try {
       site.machine(source).succeeds("systemd-run --collect --unit=trigger-seal bash -e /mnt/seal.sh");
-      machine.succeeds("systemd-run --collect --unit=trigger-kill -E HOME=/root -E PATH=$PATH bash -e /mnt/kill.sh");
+      // In a container with cgroup v1, systemd does not learn that the watch has exited, and waits for its timeout.
+      machine.succeeds("systemd-run --collect --unit=trigger-kill -p TimeoutStopSec=1 -E HOME=/root -E PATH=$PATH"
+          + " bash -e /mnt/kill.sh");
       machine.until("", "test -e /mnt/armed");
       var moved = cluster.server().run("keelson volumes move " + claim + " m" + target);
       Await.until("the kill", Duration.ofSeconds(30), moved::toString,
