@@ -13,8 +13,7 @@ final class VolumeCluster {
   static final String REPOSITORIES = "/mnt/volumes";
 
   /** The machines have no udev to create the devices. */
-  private static final String PREPARE = """
-      install -D -t /var/lib/keelson-agent/images /mnt/images.tar /mnt/postgres.tar
+  private static final String LOOP_DEVICES = """
       mknod /dev/loop-control c 10 237
       for n in {0..127}; do mknod /dev/loop$n b 7 $n; done
       """;
@@ -38,8 +37,15 @@ final class VolumeCluster {
   Shell bootNew(int number) {
     site.copyDisk(InstalledCluster.TEMPLATE, number);
     var machine = site.boot(number);
-    machine.succeeds(PREPARE);
+    machine.succeeds(LOOP_DEVICES + "install -D -t /var/lib/keelson-agent/images /mnt/images.tar /mnt/postgres.tar");
     return machine;
+  }
+
+  /** Cuts the power of a machine, and boots it. */
+  void crash(int number) {
+    site.cutPower(number);
+    site.boot(number).succeeds(LOOP_DEVICES);
+    awaitAgent(number);
   }
 
   void copyKubeconfig(int number) {
@@ -71,19 +77,27 @@ final class VolumeCluster {
   }
 
   void createClaim(String name, String storageClass, String size) {
-    server().succeeds("""
+    server().succeeds(applyClaim(name, storageClass, size));
+  }
+
+  static String applyClaim(String name, String storageClass, String size) {
+    return """
         kubectl apply -f - <<END
         apiVersion: v1
         kind: PersistentVolumeClaim
         metadata: {name: %1$s, labels: {claim: %1$s}}
         spec: {storageClassName: %2$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: %3$s}}}
         END
-        """.formatted(name, storageClass, size));
+        """.formatted(name, storageClass, size);
+  }
+
+  void createPod(String claim) {
+    server().succeeds(applyPod(claim));
   }
 
   /** The pod has the name of its claim, and mounts it at /data. */
-  void createPod(String claim) {
-    server().succeeds("""
+  static String applyPod(String claim) {
+    return """
         kubectl apply -f - <<END
         apiVersion: v1
         kind: Pod
@@ -94,7 +108,7 @@ final class VolumeCluster {
             - {name: main, image: "busybox:1.36", command: [sleep, 1d], volumeMounts: [{name: data, mountPath: /data}]}
           volumes: [{name: data, persistentVolumeClaim: {claimName: %1$s}}]
         END
-        """.formatted(claim));
+        """.formatted(claim);
   }
 
   void awaitPod(String name, int node) {

@@ -291,6 +291,28 @@ final class VolumesIT {
     server.untilContains("enough free storage", "kubectl get pod huge -o jsonpath='{.status.conditions}'");
   }
 
+  @Test
+  void a_sized_claim_survives_a_power_cut_and_keeps_its_limit_in_a_restore() {
+    cluster.create("image", "local-sized", 2);
+    cluster.in("image").succeeds("echo saved >note; sync -f .");
+    cluster.crash(2);
+    server.until("saved", "kubectl exec image -- cat /data/note");
+
+    server.succeeds(save("image") + "; kubectl exec image -- rm /data/note; keelson volumes restore image");
+    server.until("saved", "kubectl exec image -- cat /data/note");
+    cluster.in("image").refuses("No space left", "fallocate -l 70M large");
+  }
+
+  @Test
+  void a_pod_that_has_completed_delays_neither_a_backup_nor_a_move() {
+    cluster.createClaim("done", "local", "64Mi");
+    server.succeeds(VolumeCluster.applyPod("done").replace("sleep, 1d", "touch, /data/result")
+        .replace("terminationGracePeriodSeconds: 1", "restartPolicy: Never"));
+    server.untilContains("Completed", "kubectl get pod done");
+    server.succeeds(save("done") + "; keelson volumes move done m" + (cluster.nodeOf("done") % MACHINES.size() + 1));
+    assertEquals("result\n", cluster.in("done").succeeds("ls"));
+  }
+
   /** Started by the first test that needs it, on m2 or m3. */
   private Postgres postgres() {
     var running = postgres;
