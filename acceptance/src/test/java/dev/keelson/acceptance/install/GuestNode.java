@@ -28,7 +28,7 @@ final class GuestNode implements AutoCloseable {
       """.formatted(Manifests.FILES);
 
   private final Site site = Site.ofGuests("node", "docker.io", "docker-cli", "ufw", "dnsmasq", "systemd-resolved",
-      "wireguard-tools");
+      "wireguard-tools", "xfsprogs");
   private final List<Process> outsiders = new ArrayList<>();
 
   /** Installs the package and runs these commands before the guest boots, which takes seconds and not minutes. */
@@ -86,6 +86,11 @@ final class GuestNode implements AutoCloseable {
   Shell kubectl() {
     return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0"
         .formatted(site.share()));
+  }
+
+  /** Runs {@code keelson} outside the guest, as administrator. Its server's data is in {@code ../server}. */
+  String keelson(String arguments) {
+    return kubectl().succeeds("%s '%s' %s --kubeconfig=admin.conf".formatted(JAVA_HOME, Program.keelson(), arguments));
   }
 
   /** The pod tests of {@code PodsIT}. Their commands go on after one that fails. */

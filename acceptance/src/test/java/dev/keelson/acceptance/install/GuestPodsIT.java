@@ -1,5 +1,9 @@
 package dev.keelson.acceptance.install;
 
+import static dev.keelson.acceptance.install.VolumeCluster.VOLUMES;
+import static dev.keelson.acceptance.install.VolumeCluster.applyClaim;
+import static dev.keelson.acceptance.install.VolumeCluster.applyPod;
+
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -10,8 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Fencing, and the manifests of {@code PodsIT} that depend on cgroups, with cgroup v2, systemd and containerd 2. */
+/** Volumes, fencing, and what depends on cgroups in {@code PodsIT}, with cgroup v2, systemd and containerd 2. */
 @Tag("machines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestPodsIT {
@@ -33,6 +39,40 @@ final class GuestPodsIT {
   static void stop() {
     if (node != null) {
       node.close();
+    }
+  }
+
+  @ParameterizedTest
+  @Order(1)
+  @CsvSource({"ext4, rw, image", "xfs, prjquota, project", "'ext4 -O quota,project', prjquota, project"})
+  void a_sized_claim_is_limited_grows_in_use_and_is_restored(String type, String options, String limit) {
+    var guest = node.shell();
+    var kubectl = node.kubectl();
+    var write = "kubectl exec sized -- dd if=/dev/zero of=/data/large bs=1M count=40 conv=fsync 2>&1";
+    guest.succeeds("truncate -s 2G /disk; mkfs.%s -q /disk; mount -o loop,%s /disk %s; mkdir -p /backups"
+        .formatted(type, options, VOLUMES));
+    try {
+      kubectl.succeeds(applyClaim("sized", "local-sized", "32Mi") + applyPod("sized"));
+      kubectl.until("", "kubectl describe pvc,pods >&2; kubectl exec sized -- sh -c 'echo saved >/data/note'");
+      guest.succeeds("ls " + VOLUMES + "/pvc-*/" + limit);
+      kubectl.succeeds("{ " + write + " || true; } | grep -iE 'no space left|quota exceeded'");
+
+      kubectl.succeeds(applyClaim("sized", "local-sized", "64Mi"));
+      kubectl.until("64Mi", "kubectl get events >&2; kubectl get pvc sized -o jsonpath='{.status.capacity.storage}'");
+      kubectl.succeeds(write + """
+
+          kubectl exec sized -- sh -c 'cd /data; rm large; exec </dev/null >/dev/null 2>&1
+            while sleep 1; do echo >>busy; done &'""");
+
+      node.keelson("backup save --data-dir=../server --backup-dir=backups --backup-volumes=all"
+          + " --backup-volumes-repository=/backups");
+      kubectl.succeeds("kubectl exec sized -- rm /data/note");
+      node.keelson("volumes restore sized");
+      kubectl.until("saved", "kubectl exec sized -- cat /data/note");
+    } finally {
+      kubectl.succeeds("kubectl delete pods,pvc -l claim");
+      kubectl.until("", "kubectl get pv -o name");
+      guest.until("", "umount " + VOLUMES + "; rm /disk");
     }
   }
 
