@@ -33,7 +33,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
     boolean isReady = Agents.isUp(node);
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
       var claim = LocalClaim.keyOf(volume);
-      if (isReady && Transfer.of(volume).filter(each -> !each.isFinished() && each.target().equals(name)).isPresent()) {
+      if (isReady && Transfer.running(volume).filter(each -> each.target().equals(name)).isPresent()) {
         throw new UserError("the data of " + claim + " is being copied to " + name + ": wait for that, or run"
             + " \"keelson volumes cancel " + claim + "\"");
       }

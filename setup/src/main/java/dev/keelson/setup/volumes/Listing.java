@@ -54,7 +54,7 @@ public record Listing(List<Row> volumes, List<SetAside> setAside) {
   }
 
   private static String state(PersistentVolume volume, String node, Holdings holdings) {
-    var transfer = Transfer.of(volume).filter(each -> !each.isFinished());
+    var transfer = Transfer.running(volume);
     if (transfer.isPresent()) {
       return transfer.get().kind() == Transfer.Kind.MOVE ? "Moving" : "Restoring";
     }

@@ -115,7 +115,7 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
    */
   void delete(PersistentVolume volume) throws IOException, InterruptedException {
     if (PersistentVolumes.nodeToDeleteIt(volume).filter(node::equals).isPresent()
-        && Transfer.of(volume).map(Transfer::isFinished).orElse(true)) {
+        && Transfer.running(volume).isEmpty()) {
       var key = ObjectKey.of(volume);
       homes.delete(homes.home(key.name()));
       client.deleteIfThere(PersistentVolume.TYPE, key, Deletion.usual().ifUid(volume.uid()));

@@ -36,6 +36,10 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
     return parse(volume.metadata().annotations().getOrZero(ANNOTATION));
   }
 
+  public static Optional<Transfer> running(PersistentVolume volume) {
+    return of(volume).filter(transfer -> !transfer.isFinished());
+  }
+
   /** Empty if the annotation is malformed: one edited volume must not stop a scheduler or an agent. */
   public static Optional<Transfer> parse(String annotation) {
     try {

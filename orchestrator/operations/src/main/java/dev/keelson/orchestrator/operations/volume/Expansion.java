@@ -45,7 +45,7 @@ record Expansion(ApiClient client, Disks disks, EventRecorder events) {
 
   private void expand(PersistentVolumeClaim claim, PersistentVolume volume, String node)
       throws IOException, InterruptedException {
-    if (!Transfer.of(volume).map(Transfer::isFinished).orElse(true)) {
+    if (Transfer.running(volume).isPresent()) {
       throw new IOException("the volume is being moved or restored, and will be expanded afterwards");
     }
     var size = PersistentVolumes.capacity(volume);

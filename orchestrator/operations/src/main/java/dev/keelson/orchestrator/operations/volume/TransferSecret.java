@@ -83,7 +83,7 @@ record TransferSecret(ApiClient client, String id) {
       return;
     }
     var used = client.list(PersistentVolume.TYPE, Selection.ALL).stream()
-        .flatMap(volume -> TransferState.running(volume).stream()).map(Transfer::id).collect(Collectors.toSet());
+        .flatMap(volume -> Transfer.running(volume).stream()).map(Transfer::id).collect(Collectors.toSet());
     for (var secret : secrets) {
       var created = Instant.parse(secret.metadata().creationTimestampText());
       if (!used.contains(secret.label(LABEL)) && created.plus(UNUSED_MAX).isBefore(now)) {

@@ -19,10 +19,6 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
         .flatMap(volume -> Transfer.of(volume).map(transfer -> new TransferState(client, volume, transfer)));
   }
 
-  static Optional<Transfer> running(PersistentVolume volume) {
-    return Transfer.of(volume).filter(transfer -> !transfer.isFinished());
-  }
-
   static ObjectKey claimOf(PersistentVolume volume) {
     return new ObjectKey(volume.spec().claimRef().namespace(), volume.spec().claimRef().name());
   }

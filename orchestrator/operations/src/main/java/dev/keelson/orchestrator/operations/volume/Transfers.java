@@ -53,11 +53,11 @@ public record Transfers(RestClient client) {
     var own = volumeOf(client.find(PersistentVolumeClaim.TYPE, claim).orElseThrow(
         () -> new IOException("claim " + claim + " does not exist; \"keelson volumes\" lists the claims")));
     var group = ClaimGroup.of(client, claim);
-    var wanted = node.isEmpty() ? TransferState.running(own).map(Transfer::target).orElse("") : node;
+    var wanted = node.isEmpty() ? Transfer.running(own).map(Transfer::target).orElse("") : node;
     var ids = new LinkedHashMap<String, String>();
     var due = new ArrayList<PersistentVolume>();
     for (var volume : group.volumes()) {
-      var running = TransferState.running(volume).orElse(null);
+      var running = Transfer.running(volume).orElse(null);
       if (running != null) {
         if (running.kind() != Kind.MOVE || !running.target().equals(wanted)) {
           throw busy(volume, running);
@@ -130,7 +130,7 @@ public record Transfers(RestClient client) {
     }
     var claim = client.find(PersistentVolumeClaim.TYPE, into);
     var volume = claim.isPresent() ? volumeOf(claim.get()) : null;
-    var stuck = Optional.ofNullable(volume).flatMap(TransferState::running);
+    var stuck = Optional.ofNullable(volume).flatMap(Transfer::running);
     if (volume != null && stuck.isPresent() && (last == null || !stuck.get().equals(last.transfer()))) {
       throw busy(volume, stuck.get());
     }
@@ -170,7 +170,7 @@ public record Transfers(RestClient client) {
   /** The claim's own node, else that of its pods' other volumes, else the one that may have the only repository. */
   private String usualNode(ClaimGroup group, TargetPlan plan, Copy copy) {
     return group.volumes().stream()
-        .map(volume -> TransferState.running(volume).map(Transfer::target).orElseGet(() -> nodeOf(volume)))
+        .map(volume -> Transfer.running(volume).map(Transfer::target).orElseGet(() -> nodeOf(volume)))
         .filter(node -> new Agents(client).isUp(node)).findFirst()
         .or(() -> client.list(Node.TYPE, Selection.ofFields("metadata.name=" + copy.node())).stream()
             .filter(node -> plan.obstacle(node).isEmpty()).map(Node::name).findFirst())
@@ -282,7 +282,7 @@ public record Transfers(RestClient client) {
   private Optional<TransferState> runningFor(ObjectKey claim) {
     return client.list(PersistentVolume.TYPE, Selection.ALL).stream()
         .filter(volume -> TransferState.claimOf(volume).equals(claim))
-        .flatMap(volume -> TransferState.running(volume).map(each -> new TransferState(client, volume, each)).stream())
+        .flatMap(volume -> Transfer.running(volume).map(each -> new TransferState(client, volume, each)).stream())
         .findFirst();
   }
 

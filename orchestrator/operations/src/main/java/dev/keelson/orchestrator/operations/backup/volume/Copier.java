@@ -109,7 +109,7 @@ record Copier(RestClient client, VolumeSettings settings, String owner, InstantS
   /** Reads the volume again, because the groups before it may have taken hours. */
   private void requireInPlace(LocalClaim claim) {
     var volume = client.get(PersistentVolume.TYPE, ObjectKey.of(claim.volume()));
-    if (Transfer.of(volume).filter(transfer -> !transfer.isFinished()).isPresent()
+    if (Transfer.running(volume).isPresent()
         || !LocalStorage.node(volume).equals(Optional.of(claim.node()))) {
       throw new UserError(claim.key() + " is being moved or restored; take another backup afterwards");
     }

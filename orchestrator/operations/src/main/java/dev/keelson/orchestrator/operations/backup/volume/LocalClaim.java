@@ -74,6 +74,6 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
   }
 
   public Optional<Transfer> runningTransfer() {
-    return Transfer.of(volume).filter(transfer -> !transfer.isFinished());
+    return Transfer.running(volume);
   }
 }

@@ -46,7 +46,7 @@ record Pruner(RestClient client, VolumeSettings settings, String owner, Consumer
     var busy = new HashSet<String>();
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
       LocalStorage.node(volume).ifPresent(node -> homes.put(volume.name(), node));
-      Transfer.of(volume).filter(transfer -> !transfer.isFinished())
+      Transfer.running(volume)
           .ifPresent(transfer -> busy.addAll(List.of(volume.name(), transfer.origin())));
     }
     var repository = settings.s3().repository(settings.base());
