@@ -32,7 +32,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
     var name = node.name();
     boolean isReady = Agents.isUp(node);
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
-      var claim = LocalClaim.keyOf(volume);
+      var claim = PersistentVolumes.claim(volume);
       if (isReady && Transfer.running(volume).filter(each -> each.target().equals(name)).isPresent()) {
         throw new UserError("the data of " + claim + " is being copied to " + name + ": wait for that, or run"
             + " \"keelson volumes cancel " + claim + "\"");

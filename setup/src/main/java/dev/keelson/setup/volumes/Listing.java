@@ -2,7 +2,6 @@ package dev.keelson.setup.volumes;
 
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
@@ -42,7 +41,7 @@ public record Listing(List<Row> volumes, List<SetAside> setAside) {
     }
     for (var volume : volumes) {
       var name = volume.name();
-      LocalStorage.node(volume).ifPresent(node -> rows.put(name, new Row(LocalClaim.keyOf(volume).toString(), name,
+      LocalStorage.node(volume).ifPresent(node -> rows.put(name, new Row(PersistentVolumes.claim(volume).toString(), name,
           node, PersistentVolumes.capacity(volume).value(), holdings.used(node, name).orElse(-1L),
           Optional.ofNullable(rows.get(name)).map(Row::lastBackup).orElse(""), state(volume, node, holdings))));
     }

@@ -2,10 +2,10 @@ package dev.keelson.setup.volumes;
 
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
-import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.operations.volume.Transfers;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +16,7 @@ public record Moving(RestClient client, Consumer<String> out) {
   /** Returns when the claim and the others of its pods have moved. With an empty node, one is chosen. */
   public void move(ObjectKey claim, String node) throws IOException, InterruptedException {
     var volumes = new Transfers(client).move(claim, node);
-    volumes.stream().map(name -> LocalClaim.keyOf(volume(name))).filter(other -> !other.equals(claim))
+    volumes.stream().map(name -> PersistentVolumes.claim(volume(name))).filter(other -> !other.equals(claim))
         .forEach(other -> out.accept("Moving " + other + " too, because it shares a pod with " + claim));
     for (var name : volumes) {
       follow(name);
@@ -25,7 +25,7 @@ public record Moving(RestClient client, Consumer<String> out) {
 
   /** Throws if the transfer of that volume fails. */
   void follow(String name) throws IOException, InterruptedException {
-    var claim = LocalClaim.keyOf(volume(name));
+    var claim = PersistentVolumes.claim(volume(name));
     new Transfers(client).await(name, line -> out.accept(claim + ": " + line));
     Transfer.of(volume(name)).ifPresent(done -> out.accept(done.kind() == Transfer.Kind.MOVE
         ? "Moved " + claim + " to " + done.target() : "Restored " + claim + " on " + done.target() + source(done)));

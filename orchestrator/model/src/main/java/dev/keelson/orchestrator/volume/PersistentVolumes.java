@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.volume;
 
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
@@ -34,6 +35,11 @@ public final class PersistentVolumes {
     return !own ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().findFirst()
         .flatMap(term -> term.matchExpressions().stream().findFirst())
         .flatMap(expression -> expression.values().stream().findFirst()).filter(node -> !node.isEmpty());
+  }
+
+  /** The claim that the volume is or was bound to. */
+  public static ObjectKey claim(PersistentVolume volume) {
+    return new ObjectKey(volume.spec().claimRef().namespace(), volume.spec().claimRef().name());
   }
 
   public static boolean isFree(PersistentVolume volume) {

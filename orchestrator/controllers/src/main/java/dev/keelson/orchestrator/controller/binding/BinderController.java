@@ -67,7 +67,7 @@ public final class BinderController implements Controller {
     sources.on(PersistentVolumeClaim.TYPE, claim -> Stream.of(claim.spec().volumeName())
         .filter(name -> !name.isEmpty()).map(ObjectKey::of));
     sources.on(PersistentVolume.TYPE, volume -> Stream.concat(Stream.of(ObjectKey.of(volume)),
-        PersistentVolumes.isFree(volume) ? unbound() : Stream.of(claimKey(volume))));
+        PersistentVolumes.isFree(volume) ? unbound() : Stream.of(PersistentVolumes.claim(volume))));
     sources.on(StorageClass.TYPE, _ -> unbound());
     sources.on(Node.TYPE, (before, after) -> {
       if (after.isEmpty() || LocalStorage.room(after.get()) < before.map(LocalStorage::room).orElse(0L)) {
@@ -85,10 +85,6 @@ public final class BinderController implements Controller {
 
   private Stream<ObjectKey> unbound() {
     return claims.all().stream().filter(claim -> !VolumeClaims.isBound(claim)).map(ObjectKey::of);
-  }
-
-  private static ObjectKey claimKey(PersistentVolume volume) {
-    return new ObjectKey(volume.spec().claimRef().namespace(), volume.spec().claimRef().name());
   }
 
   @Override
@@ -194,7 +190,7 @@ public final class BinderController implements Controller {
   }
 
   private Outcome volume(PersistentVolume volume) {
-    var key = claimKey(volume);
+    var key = PersistentVolumes.claim(volume);
     var step = VolumePlan.of(volume, claims.get(key));
     if (!(step instanceof VolumeStep.Phase(var phase)) || phase == PersistentVolumePhase.RELEASED) {
       step = VolumePlan.of(volume, find(PersistentVolumeClaim.TYPE, key));

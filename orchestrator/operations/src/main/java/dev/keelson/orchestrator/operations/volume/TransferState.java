@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.util.List;
@@ -19,10 +20,6 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
         .flatMap(volume -> Transfer.of(volume).map(transfer -> new TransferState(client, volume, transfer)));
   }
 
-  static ObjectKey claimOf(PersistentVolume volume) {
-    return new ObjectKey(volume.spec().claimRef().namespace(), volume.spec().claimRef().name());
-  }
-
   /** Edits the volume so that it refers to a directory of a node. */
   static PersistentVolume locate(PersistentVolume volume, String node, String path) {
     var term = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
@@ -33,7 +30,7 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
   }
 
   ObjectKey claim() {
-    return claimOf(volume);
+    return PersistentVolumes.claim(volume);
   }
 
   boolean enter(Phase phase, String message) {

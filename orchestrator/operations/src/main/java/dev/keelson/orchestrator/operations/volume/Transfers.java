@@ -91,7 +91,7 @@ public record Transfers(RestClient client) {
     var agents = new Agents(client);
     long bytes = 0;
     for (var volume : volumes) {
-      var claim = TransferState.claimOf(volume);
+      var claim = PersistentVolumes.claim(volume);
       var node = nodeOf(volumeOf(client.get(PersistentVolumeClaim.TYPE, claim)));
       var remedy = "run \"keelson volumes restore " + claim + "\"";
       if (!agents.isUp(node)) {
@@ -200,7 +200,7 @@ public record Transfers(RestClient client) {
       if (refusal.code() < 500) { // otherwise the write may have succeeded
         secret.delete();
       }
-      throw new IOException("failed to write the volume of claim " + TransferState.claimOf(volume) + " ("
+      throw new IOException("failed to write the volume of claim " + PersistentVolumes.claim(volume) + " ("
           + refusal.text() + "); repeat the command", refusal);
     }
   }
@@ -281,7 +281,7 @@ public record Transfers(RestClient client) {
   /** Searches the volumes, because a new claim is created after its volume. */
   private Optional<TransferState> runningFor(ObjectKey claim) {
     return client.list(PersistentVolume.TYPE, Selection.ALL).stream()
-        .filter(volume -> TransferState.claimOf(volume).equals(claim))
+        .filter(volume -> PersistentVolumes.claim(volume).equals(claim))
         .flatMap(volume -> Transfer.running(volume).map(each -> new TransferState(client, volume, each)).stream())
         .findFirst();
   }
@@ -298,7 +298,7 @@ public record Transfers(RestClient client) {
   }
 
   private static IOException busy(PersistentVolume volume, Transfer running) {
-    var claim = TransferState.claimOf(volume);
+    var claim = PersistentVolumes.claim(volume);
     return new IOException("claim " + claim + " is being " + (running.kind() == Kind.MOVE ? "moved" : "restored")
         + " to node " + running.target() + "; wait for that, or run \"keelson volumes cancel " + claim + "\"");
   }

@@ -27,7 +27,7 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
         .collect(Collectors.toMap(each -> ObjectKey.of(each), each -> each));
     var found = new ArrayList<LocalClaim>();
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
-      var claim = claims.get(keyOf(volume));
+      var claim = claims.get(PersistentVolumes.claim(volume));
       if (claim != null && claim.spec().volumeName().equals(volume.name()) && PersistentVolumes.isFor(volume, claim)
           && claim.metadata().ownerReferences().stream().noneMatch(owner -> owner.kind().equals("Pod"))) {
         LocalStorage.node(volume).ifPresent(node -> found.add(new LocalClaim(claim, volume, node)));
@@ -35,11 +35,6 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
     }
     found.sort(Comparator.comparing(LocalClaim::key));
     return found;
-  }
-
-  /** The claim that a volume is or was bound to. */
-  public static ObjectKey keyOf(PersistentVolume volume) {
-    return new ObjectKey(volume.spec().claimRef().namespace(), volume.spec().claimRef().name());
   }
 
   /** Groups the claims that unfinished pods connect, directly or through other claims of the list. */
