@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.setup.volumes.Listing;
 import dev.keelson.setup.volumes.Moving;
@@ -37,7 +36,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
         throw new UserError("the data of " + claim + " is being copied to " + name + ": wait for that, or run"
             + " \"keelson volumes cancel " + claim + "\"");
       }
-      if (LocalStorage.node(volume).equals(Optional.of(name))) {
+      if (PersistentVolumes.localNode(volume).equals(Optional.of(name))) {
         progress.accept("Volume " + (claim.name().isEmpty() ? volume.name() : "of " + claim) + " ("
             + Listing.size(PersistentVolumes.capacity(volume).value()) + ") is on " + name);
       }

@@ -6,7 +6,6 @@ import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,7 +40,8 @@ public record Listing(List<Row> volumes, List<SetAside> setAside) {
     }
     for (var volume : volumes) {
       var name = volume.name();
-      LocalStorage.node(volume).ifPresent(node -> rows.put(name, new Row(PersistentVolumes.claim(volume).toString(), name,
+      PersistentVolumes.localNode(volume).ifPresent(node -> rows.put(name, new Row(
+          PersistentVolumes.claim(volume).toString(), name,
           node, PersistentVolumes.capacity(volume).value(), holdings.used(node, name).orElse(-1L),
           Optional.ofNullable(rows.get(name)).map(Row::lastBackup).orElse(""), state(volume, node, holdings))));
     }

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
@@ -142,7 +143,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
 
   private CleanupPlan plan(Optional<PersistentVolume> volume) {
     return new CleanupPlan(volume.flatMap(Transfer::of), node.nodeName(),
-        volume.flatMap(LocalStorage::node).filter(node.nodeName()::equals).isPresent());
+        volume.flatMap(PersistentVolumes::localNode).filter(node.nodeName()::equals).isPresent());
   }
 
   private void cleanUp(String volume) throws IOException, InterruptedException {

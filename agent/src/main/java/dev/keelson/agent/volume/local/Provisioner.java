@@ -101,7 +101,8 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
     for (var pending : OwnedFiles.entries(homes.directory().resolve(PENDING))) {
       var name = String.valueOf(pending.getFileName());
       var _ = room.allocate(() -> {
-        if (find(name).flatMap(LocalStorage::node).filter(node::equals).isEmpty() && homes.isEmpty(homes.home(name))) {
+        if (find(name).flatMap(PersistentVolumes::localNode).filter(node::equals).isEmpty()
+            && homes.isEmpty(homes.home(name))) {
           homes.delete(homes.home(name));
         }
         return Files.deleteIfExists(pending);

@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.io.IOException;
@@ -177,7 +177,7 @@ final class TransferKillsTest {
       }
       var node = pod.spec().nodeName();
       if (node.isEmpty()) {
-        node = LocalStorage.node(nodes.state(VOLUME).volume()).orElseThrow();
+        node = PersistentVolumes.localNode(nodes.state(VOLUME).volume()).orElseThrow();
         nodes.admin.post(ResourceTypes.PODS, TwoNodes.POD, "binding",
             Yaml.object("{apiVersion: v1, kind: Binding, metadata: {name: app}, target: {name: " + node + "}}"));
       }
@@ -198,7 +198,7 @@ final class TransferKillsTest {
           acknowledged = ModelAgent.BACKUP;
         }
       }
-      var home = LocalStorage.node(state.volume()).orElseThrow();
+      var home = PersistentVolumes.localNode(state.volume()).orElseThrow();
       assertEquals(committed ? target : "a", home, name);
       var valid = agent(home);
       assertEquals(acknowledged, valid.home + (committed ? valid.incoming : valid.held), name);

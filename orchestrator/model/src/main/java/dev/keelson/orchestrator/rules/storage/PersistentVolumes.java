@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.rules.storage;
 
+import static dev.keelson.orchestrator.volume.PersistentVolumes.localNode;
+
 import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.Difference;
 import dev.keelson.orchestrator.rules.check.FieldValue;
@@ -11,7 +13,6 @@ import dev.keelson.orchestrator.rules.pod.Scheduling;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.List;
 import java.util.Set;
@@ -94,7 +95,7 @@ final class PersistentVolumes {
     var from = Transfer.of(old).filter(transfer -> transfer.phase() == Transfer.Phase.STOPPING);
     var to = Transfer.of(volume).filter(transfer -> transfer.phase() == Transfer.Phase.COMMITTED);
     return from.isPresent() && to.isPresent() && from.get().id().equals(to.get().id())
-        && volume.spec().hasLocal() && LocalStorage.node(old).isPresent()
-        && LocalStorage.node(volume).equals(from.map(Transfer::target));
+        && volume.spec().hasLocal() && localNode(old).isPresent()
+        && localNode(volume).equals(from.map(Transfer::target));
   }
 }

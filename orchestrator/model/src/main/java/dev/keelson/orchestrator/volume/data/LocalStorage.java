@@ -3,9 +3,7 @@ package dev.keelson.orchestrator.volume.data;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
-import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import java.util.Optional;
 
 /** What classes, volumes and nodes say about the storage that agents provision. */
 public final class LocalStorage {
@@ -25,11 +23,6 @@ public final class LocalStorage {
   private static final long BYTES_MAX = 1L << 53;
 
   private LocalStorage() {}
-
-  /** The node that has the data; empty unless an agent provisioned the volume. */
-  public static Optional<String> node(PersistentVolume volume) {
-    return PersistentVolumes.localNode(volume);
-  }
 
   public static boolean isSized(PersistentVolume volume) {
     return volume.annotation(ENFORCED_SIZE).equals("true");

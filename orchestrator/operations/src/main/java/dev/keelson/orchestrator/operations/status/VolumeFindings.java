@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.operations.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ public final class VolumeFindings implements Topic {
     var times = new HashMap<String, Instant>();
     catalog.forEach(backups -> newest(backups).ifPresent(time -> times.put(backups.volume(), time)));
     for (var volume : volumes) {
-      var node = LocalStorage.node(volume);
+      var node = PersistentVolumes.localNode(volume);
       if (node.isPresent() && volume.status().phase() == PersistentVolumePhase.BOUND) {
         var claim = volume.spec().claimRef();
         var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())

@@ -13,7 +13,6 @@ import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,7 +52,7 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
   static Optional<PersistentVolume> localVolume(ApiClient client, PersistentVolumeClaim claim) {
     return Optional.of(claim.spec().volumeName()).filter(name -> !name.isEmpty())
         .flatMap(name -> client.find(PersistentVolume.TYPE, ObjectKey.of(name)))
-        .filter(volume -> PersistentVolumes.isFor(volume, claim) && LocalStorage.node(volume).isPresent());
+        .filter(volume -> PersistentVolumes.isFor(volume, claim) && PersistentVolumes.localNode(volume).isPresent());
   }
 
   private static Pod successor(ApiClient client, Pod pod) {

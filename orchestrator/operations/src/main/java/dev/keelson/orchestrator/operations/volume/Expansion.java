@@ -31,7 +31,7 @@ record Expansion(ApiClient client, Disks disks, EventRecorder events) {
     var claim = client.find(PersistentVolumeClaim.TYPE, key).filter(Expansion::isWanted);
     var volume = claim.flatMap(wanted -> client.find(PersistentVolume.TYPE, ObjectKey.of(wanted.spec().volumeName()))
         .filter(found -> LocalStorage.isSized(found) && PersistentVolumes.isFor(found, wanted)));
-    var node = volume.flatMap(LocalStorage::node);
+    var node = volume.flatMap(PersistentVolumes::localNode);
     if (node.isPresent()) {
       try {
         expand(claim.orElseThrow(), volume.orElseThrow(), node.get());

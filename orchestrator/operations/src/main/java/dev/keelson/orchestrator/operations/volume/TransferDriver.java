@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.Backoff;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.time.Duration;
@@ -71,7 +71,7 @@ public final class TransferDriver implements AutoCloseable {
   }
 
   private static Optional<Running> running(PersistentVolume volume) {
-    return Transfer.running(volume).filter(_ -> LocalStorage.node(volume).isPresent())
+    return Transfer.running(volume).filter(_ -> PersistentVolumes.localNode(volume).isPresent())
         .map(transfer -> new Running(volume.name(), transfer.id()));
   }
 

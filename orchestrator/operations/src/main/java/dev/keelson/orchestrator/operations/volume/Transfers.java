@@ -304,7 +304,7 @@ public record Transfers(RestClient client) {
   }
 
   private static String nodeOf(PersistentVolume volume) {
-    return LocalStorage.node(volume).orElseThrow();
+    return PersistentVolumes.localNode(volume).orElseThrow();
   }
 
   private static String random(int length) {

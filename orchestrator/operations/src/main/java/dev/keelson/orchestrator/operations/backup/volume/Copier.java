@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Item;
@@ -110,7 +111,7 @@ record Copier(RestClient client, VolumeSettings settings, String owner, InstantS
   private void requireInPlace(LocalClaim claim) {
     var volume = client.get(PersistentVolume.TYPE, ObjectKey.of(claim.volume()));
     if (Transfer.running(volume).isPresent()
-        || !LocalStorage.node(volume).equals(Optional.of(claim.node()))) {
+        || !PersistentVolumes.localNode(volume).equals(Optional.of(claim.node()))) {
       throw new UserError(claim.key() + " is being moved or restored; take another backup afterwards");
     }
   }

@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +29,7 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
       var claim = claims.get(PersistentVolumes.claim(volume));
       if (claim != null && claim.spec().volumeName().equals(volume.name()) && PersistentVolumes.isFor(volume, claim)
           && claim.metadata().ownerReferences().stream().noneMatch(owner -> owner.kind().equals("Pod"))) {
-        LocalStorage.node(volume).ifPresent(node -> found.add(new LocalClaim(claim, volume, node)));
+        PersistentVolumes.localNode(volume).ifPresent(node -> found.add(new LocalClaim(claim, volume, node)));
       }
     }
     found.sort(Comparator.comparing(LocalClaim::key));

@@ -10,11 +10,11 @@ import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
-import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
@@ -45,7 +45,7 @@ record Pruner(RestClient client, VolumeSettings settings, String owner, Consumer
     var homes = new HashMap<String, String>();
     var busy = new HashSet<String>();
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
-      LocalStorage.node(volume).ifPresent(node -> homes.put(volume.name(), node));
+      PersistentVolumes.localNode(volume).ifPresent(node -> homes.put(volume.name(), node));
       Transfer.running(volume)
           .ifPresent(transfer -> busy.addAll(List.of(volume.name(), transfer.origin())));
     }
