@@ -274,7 +274,7 @@ final class VolumeMoveTest {
   }
 
   private void enter(Phase phase, String node) {
-    volume = new Transfer("t", Transfer.Kind.MOVE, phase, "a", "b", "", List.of(), false, "", "")
+    volume = new Transfer("t", Transfer.Kind.MOVE, phase, "a", "b", "", List.of(), false, "", "", false)
         .annotate(PersistentVolume.of(Yaml.object("""
             metadata: {name: v, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
             spec:

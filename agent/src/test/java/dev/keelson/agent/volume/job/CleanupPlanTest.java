@@ -26,7 +26,7 @@ final class CleanupPlanTest {
       "MOVE,    DONE,      b, true,  old, PARTIAL,  true,  DELETE"})
   void data_is_deleted_only_if_another_copy_is_known_to_be_valid(Transfer.Kind kind, Phase phase, String node,
       boolean isHere, String id, Spare.Role role, boolean hasHome, CleanupPlan.Action expected) {
-    var transfer = new Transfer("t", kind, phase, "a", "b", "", List.of(), false, "", "");
+    var transfer = new Transfer("t", kind, phase, "a", "b", "", List.of(), false, "", "", false);
     var plan = new CleanupPlan(Optional.of(transfer), node, isHere);
     assertEquals(expected, plan.of(new Spare("v", id, role), hasHome));
   }

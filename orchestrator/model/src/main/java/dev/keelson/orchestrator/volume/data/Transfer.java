@@ -15,9 +15,10 @@ import java.util.Optional;
  * @param newClaim whether the transfer creates the claim and the volume
  * @param version a resource version from the start of the transfer, which reveals a later restore of the cluster
  * @param message the progress or the error
+ * @param waiting whether the work of the phase is done, and only the other volumes of the pods are missing
  */
 public record Transfer(String id, Kind kind, Phase phase, String source, String target, String origin,
-    List<String> snapshots, boolean newClaim, String version, String message) {
+    List<String> snapshots, boolean newClaim, String version, String message, boolean waiting) {
   public static final String ANNOTATION = "keelson.dev/transfer";
 
   /** Where the data comes from: another node, or a backup. */
@@ -67,11 +68,17 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
   }
 
   public Transfer with(Phase next, String text) {
-    return new Transfer(id, kind, next, source, target, origin, snapshots, newClaim, version, text);
+    return new Transfer(id, kind, next, source, target, origin, snapshots, newClaim, version, text, false);
+  }
+
+  public Transfer asWaiting() {
+    return new Transfer(id, kind, phase, source, target, origin, snapshots, newClaim, version,
+        "waiting for the other volumes of its pods", true);
   }
 
   public Transfer withSnapshot(String snapshot) {
-    return new Transfer(id, kind, phase, source, target, origin, List.of(snapshot), newClaim, version, message);
+    return new Transfer(id, kind, phase, source, target, origin, List.of(snapshot), newClaim, version, message,
+        waiting);
   }
 
   /** Returns a copy of the volume with this state. */

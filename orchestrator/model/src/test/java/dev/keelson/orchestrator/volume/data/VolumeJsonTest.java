@@ -40,7 +40,8 @@ final class VolumeJsonTest {
       "ABORTING,false,true", "DONE,false,false", "FAILED,false,false"})
   void the_annotation_holds_pods_while_no_copy_is_in_place(Transfer.Phase phase, boolean existing, boolean created) {
     for (boolean newClaim : List.of(false, true)) {
-      var transfer = new Transfer("t", Transfer.Kind.RESTORE, phase, "a", "b", "pv", List.of(), newClaim, "1", "");
+      var transfer =
+          new Transfer("t", Transfer.Kind.RESTORE, phase, "a", "b", "pv", List.of(), newClaim, "1", "", false);
       assertEquals(newClaim ? created : existing, Transfer.holds(transfer.annotate(PersistentVolume.empty())));
     }
   }

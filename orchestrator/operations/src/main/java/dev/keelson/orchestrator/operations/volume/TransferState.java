@@ -43,6 +43,12 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
     }
   }
 
+  void reportWaiting() {
+    if (!transfer.waiting()) {
+      write(transfer.asWaiting()::annotate);
+    }
+  }
+
   /** The commit point: one update changes the phase and makes the volume refer to the new copy. */
   void commit(String path) {
     write(stored -> locate(transfer.with(Phase.COMMITTED, "").annotate(stored), transfer.target(), path));

@@ -19,8 +19,6 @@ import java.util.function.Predicate;
  * that is still running. All of that work is idempotent, so recovery from a kill is an ordinary step. One thread.
  */
 final class TransferSteps {
-  private static final String WAITING = "waiting for the other volumes of its pods";
-
   /** When the next step is due. */
   enum Next { NOW, SOON, NEVER }
 
@@ -88,7 +86,7 @@ final class TransferSteps {
       return false;
     }
     if (!isGroupReady) {
-      state.report(WAITING);
+      state.reportWaiting();
       return false;
     }
     return state.enter(Phase.STOPPING, "");
@@ -123,7 +121,7 @@ final class TransferSteps {
       return false;
     }
     if (!isGroupReady) {
-      state.report(WAITING);
+      state.reportWaiting();
       return false;
     }
     state.commit(path.get());
@@ -141,8 +139,8 @@ final class TransferSteps {
       if (state != null && state.transfer().id().equals(member.getValue())) {
         var other = state.transfer();
         ready &= switch (other.phase()) {
-          case COPYING -> other.message().equals(WAITING) && own.phase() == Phase.COPYING;
-          case STOPPING -> other.message().equals(WAITING) || own.phase() == Phase.COPYING;
+          case COPYING -> other.waiting() && own.phase() == Phase.COPYING;
+          case STOPPING -> other.waiting() || own.phase() == Phase.COPYING;
           case COMMITTED, RELEASING, DONE -> true;
           case ABORTING, FAILED -> throw new IOException("claim " + state.claim() + " cannot move: " + other.message());
         };

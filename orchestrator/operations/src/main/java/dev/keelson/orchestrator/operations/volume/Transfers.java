@@ -79,7 +79,7 @@ public record Transfers(RestClient client) {
           continue;
         }
         var transfer = new Transfer(requireNonNull(ids.get(volume.name())), Kind.MOVE, Phase.COPYING, nodeOf(volume),
-            target, "", List.of(), false, version(), "");
+            target, "", List.of(), false, version(), "", false);
         start(volume, transfer,
             new TransferSecret.Content(random(TOKEN_BYTES), Repository.NONE, ids, Map.of(), Map.of()));
       }
@@ -141,7 +141,7 @@ public record Transfers(RestClient client) {
     var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods());
     var target = choose(plan, node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node);
     var transfer = new Transfer(random(ID_BYTES), Kind.RESTORE, Phase.COPYING, plan.source(), target, from.volume(),
-        snapshots, volume == null, version(), "");
+        snapshots, volume == null, version(), "", false);
     // With the labels, an operator would mistake a claim of another name for one of its own.
     var labels = into.equals(new ObjectKey(from.namespace(), from.claim())) ? from.labels() : Map.<String, String>of();
     var content = new TransferSecret.Content("", repository, Map.of(),

@@ -199,7 +199,7 @@ final class VolumeBackupsTest implements Transport {
     assertEquals(List.of("00000001"), jobs.getLast().items().getFirst().snapshots());
     var pruner = new Pruner(client, settings("all"), "me", _ -> { });
     put("persistentvolumes", new Transfer("t", Transfer.Kind.MOVE, Transfer.Phase.COPYING, "n1", "n2", "", List.of(),
-        false, "1", "").annotate(volume).tree());
+        false, "1", "", false).annotate(volume).tree());
     assertEquals(0, pruner.run(List.of(now)));
     assertTrue(copy("all", Instant.MAX).orElseThrow().contains("is being moved"));
 
