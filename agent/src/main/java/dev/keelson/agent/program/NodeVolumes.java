@@ -43,7 +43,7 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, H
     var flags = settings.volumes();
     var backups = new Backups(
         new Backups.Settings(homes.directory().resolve(".backups"), flags.bandwidth(), flags.pauseLimit()),
-        homes, homes.gate(), new Jail(), pods);
+        homes, new Jail(), pods);
     try {
       backups.recover();
     } catch (IOException failed) {

@@ -329,7 +329,7 @@ final class VolumeMoveTest {
           throw new AssertionError("a move called " + method);
         });
     var backups = new Backups(
-        new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO), homes, homes.gate(), new Jail(), noPods);
+        new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO), homes, new Jail(), noPods);
     return parts.add(VolumeJobs.start(new Surroundings() {
       @Override
       public String nodeName() {

@@ -1,7 +1,6 @@
 package dev.keelson.agent.volume.backup;
 
 import dev.keelson.agent.linux.Removal;
-import dev.keelson.agent.volume.home.Gate;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.orchestrator.volume.data.Item;
@@ -39,11 +38,11 @@ public final class Backups {
    */
   public record Settings(Path state, long bandwidth, Duration pauseLimit) {}
 
-  public Backups(Settings settings, Homes homes, Gate gate, Jail jail, PodControl pods) {
+  public Backups(Settings settings, Homes homes, Jail jail, PodControl pods) {
     this.settings = settings;
     this.homes = homes;
     this.jail = jail;
-    this.pause = new Pause(settings.state().resolve("pause.json"), settings.pauseLimit(), gate, pods);
+    this.pause = new Pause(settings.state().resolve("pause.json"), settings.pauseLimit(), homes.gate(), pods);
     this.clones = new Clones(homes.directory().resolve(".clones"), jail);
     this.cache = settings.state().resolve("cache");
   }

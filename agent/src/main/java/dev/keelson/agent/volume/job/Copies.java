@@ -1,7 +1,6 @@
 package dev.keelson.agent.volume.job;
 
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.agent.volume.home.Gate;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.file.AtomicFile;
@@ -18,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The directories of a volume's copies. Each change of role is one durable rename, under the volume's job lock. */
-record Copies(Homes homes, Gate gate, Surroundings node) {
+record Copies(Homes homes, Surroundings node) {
   private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
   private static final String REPLACED = ".replaced";
 
@@ -72,11 +71,11 @@ record Copies(Homes homes, Gate gate, Surroundings node) {
 
   /** Takes the home out of the reach of pods, or returns the pods that still use it. */
   List<Pod> seal(Spare held) throws IOException, InterruptedException {
-    try (var _ = gate.block(held.volume())) {
+    try (var _ = homes.gate().block(held.volume())) {
       if (!hasHome(held.volume())) {
         return List.of();
       }
-      var users = gate.awaitUsers(held.volume(), node::activePods);
+      var users = homes.gate().awaitUsers(held.volume(), node::activePods);
       if (users.isEmpty()) {
         rename(homes.home(held.volume()), path(held));
       }
@@ -112,9 +111,9 @@ record Copies(Homes homes, Gate gate, Surroundings node) {
   }
 
   private void setHomeAside(String volume, String transfer) throws IOException, InterruptedException {
-    try (var _ = gate.block(volume)) {
+    try (var _ = homes.gate().block(volume)) {
       if (hasHome(volume)) {
-        var users = gate.awaitUsers(volume, node::activePods);
+        var users = homes.gate().awaitUsers(volume, node::activePods);
         if (!users.isEmpty()) {
           throw new IOException("pod " + users.getFirst().name() + " uses an old copy of " + volume + "; delete it");
         }

@@ -50,7 +50,7 @@ final class Sender {
     var node = copies.node();
     var data = copies.homes().open(copies.homes().home(item.volume()), item.sized());
     forget(item.volume());
-    var users = copies.gate().awaitUsers(item.volume(), node::activePods);
+    var users = copies.homes().gate().awaitUsers(item.volume(), node::activePods);
     var changes = Changes.begin(data, users.stream().map(node::cgroup).toList());
     pass(job, List.of(source(data)), progress, TIMEOUT, "--delete", "--ignore-times");
     sinceLivePass.put(Spare.of(job, Spare.Role.HELD), changes);

@@ -45,7 +45,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   private VolumeJobs(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock) {
     this.node = node;
     this.backups = backups;
-    this.copies = new Copies(homes, homes.gate(), node);
+    this.copies = new Copies(homes, node);
     this.transfers = new TransferWork(copies, new Jail(), backups, bandwidth);
     this.stock = new Stock(copies, clock);
     this.table = new JobTable(this::run, clock);
