@@ -2,7 +2,6 @@ package dev.keelson.setup.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.operations.status.Topic;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -88,20 +87,7 @@ final class ReportText {
 
   /** Empty without items. */
   private static String table(List<String> header, Stream<JsonNode> items, Function<JsonNode, List<String>> cells) {
-    var rows = new ArrayList<>(List.of(header));
-    items.map(cells).forEach(rows::add);
-    var widths = new int[header.size()];
-    for (var row : rows) {
-      for (int i = 0; i < widths.length; i++) {
-        widths[i] = Math.max(widths[i], row.get(i).length());
-      }
-    }
-    var text = new StringBuilder("\n");
-    for (var row : rows) {
-      for (int i = 0; i < widths.length; i++) {
-        text.append(row.get(i)).append(i + 1 == widths.length ? "\n" : " ".repeat(widths[i] - row.get(i).length() + 2));
-      }
-    }
-    return rows.size() == 1 ? "" : text.toString();
+    var rows = items.map(cells).toList();
+    return rows.isEmpty() ? "" : "\n" + TextTable.of(header, rows.stream());
   }
 }

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Transfer;
+import dev.keelson.setup.status.TextTable;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The output of {@code keelson volumes}. The names of the components are those in its JSON. */
@@ -73,12 +73,8 @@ public record Listing(List<Row> volumes, List<SetAside> setAside) {
   }
 
   static String table(List<String> header, Stream<List<String>> body) {
-    var rows = Stream.concat(Stream.of(header), body).toList();
-    var format = IntStream.range(0, header.size())
-        .mapToObj(column -> "%-" + rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow() + "s")
-        .collect(Collectors.joining("  "));
-    return rows.stream().map(row -> format.formatted(row.stream().map(cell -> cell.isEmpty() ? "-" : cell).toArray()))
-        .map(String::stripTrailing).collect(Collectors.joining("\n"));
+    return TextTable.of(header, body.map(row -> row.stream().map(cell -> cell.isEmpty() ? "-" : cell).toList()))
+        .stripTrailing();
   }
 
   public static String size(long bytes) {
