@@ -10,7 +10,8 @@ readonly nodes=(node1 node2 node3)
 readonly images=dist/target/images
 readonly node_packages=(containerd:containerd runc:runc docker-registry:docker-registry nft:nftables ip:iproute2
   iptables:iptables conntrack:conntrack nginx:nginx-light busybox:busybox-static catatonit:catatonit
-  redis-server:redis-server redis-cli:redis-tools /usr/lib/cni/bridge:containernetworking-plugins)
+  redis-server:redis-server redis-cli:redis-tools /usr/lib/cni/bridge:containernetworking-plugins
+  restic:restic rsync:rsync bwrap:bubblewrap mkfs.ext4:e2fsprogs)
 readonly lab_packages=(dockerd:docker.io jq:jq brctl:bridge-utils ping:iputils-ping watch:procps)
 # Part of the name of every namespace, cgroup and interface of the cluster.
 cluster=k$(printf %s "$PWD/$run" | sha256sum | head -c 5)

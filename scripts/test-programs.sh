@@ -7,8 +7,8 @@ need_programs() {
     core)
       need_packages etcd:etcd-server etcdctl:etcd-client curl:curl jq:jq ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
         openssl:openssl busybox:busybox-static zstd:zstd
-      need_as_root "${node_packages[@]:?}" crun:crun mkfs.ext4:e2fsprogs faketime:faketime wg:wireguard-tools \
-        wireguard-go:wireguard-go chromium:chromium restic:restic rsync:rsync bwrap:bubblewrap
+      need_as_root "${node_packages[@]:?}" crun:crun faketime:faketime wg:wireguard-tools \
+        wireguard-go:wireguard-go chromium:chromium
       need_kubectl
       skip_kubectl_dispatcher
       ;;

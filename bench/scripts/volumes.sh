@@ -13,8 +13,7 @@ bench_volumes() {
   done
   ((EUID == 0)) || die "the machines of this benchmark need root"
   command -v kubectl >/dev/null || die "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools"
-  need_packages /lib/systemd/systemd:systemd zstd:zstd restic:restic rsync:rsync bwrap:bubblewrap \
-    "${node_packages[@]:?}"
+  need_packages /lib/systemd/systemd:systemd zstd:zstd "${node_packages[@]:?}"
   need_jdk
   site=dist/target/bench-volumes
   trap 'machines down' EXIT
