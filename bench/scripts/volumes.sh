@@ -26,7 +26,7 @@ bench_volumes() {
     start_volume_machines
     fill_volume "$gigabytes"
     echo
-    figure "$gigabytes GB in ${gigabytes}00,000 files, $(restic version | cut -d' ' -f1,2)" result
+    figure "$gigabytes GB in $((gigabytes * 100000)) files, $(restic version | cut -d' ' -f1,2)" result
     printf '|%58s|%14s|\n' '' '' | tr ' ' -
     time_volume
     machines cut 2
