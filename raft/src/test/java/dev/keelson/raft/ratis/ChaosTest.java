@@ -25,6 +25,9 @@ final class ChaosTest {
     SplittableRandom random = new SplittableRandom(seed);
     try (TestCluster cluster = TestCluster.hasty(3, directory, 50)) {
       cluster.leader();
+      // Ratis ignores the vote of a member with an empty log, because its disk may have been replaced.
+      Await.until("every member has the first entry",
+          () -> cluster.all().stream().allMatch(member -> member.replica().status().commitIndex() >= 0));
       try (RegisterClients clients = new RegisterClients(cluster, random, _ -> true)) {
         for (int fault = 0; fault < FAULTS; fault++) {
           disturb(cluster, random);
