@@ -30,10 +30,15 @@ public final class Suspension {
     isSuspended = condition;
   }
 
-  /** Ends watches, and closes each connection after its requests. Does not wait. */
+  /**
+   * Ends watches, and closes each connection after its requests. Does not wait. Does nothing if that has just been
+   * done and no request was served since, because it would only break the connections of health checks.
+   */
   public void disconnectClients() {
-    disconnected = clock.instant();
-    disconnect.run();
+    if (Duration.between(disconnected, clock.instant()).abs().compareTo(DISCONNECT_PERIOD) > 0) {
+      disconnected = clock.instant();
+      disconnect.run();
+    }
   }
 
   void disconnectWith(Runnable action) {
@@ -43,11 +48,12 @@ public final class Suspension {
   /** Throws a refusal if the server is suspended. */
   void check() {
     if (!isSuspended.getAsBoolean()) {
+      if (!disconnected.equals(Instant.EPOCH)) {
+        disconnected = Instant.EPOCH;
+      }
       return;
     }
-    if (Duration.between(disconnected, clock.instant()).abs().compareTo(DISCONNECT_PERIOD) > 0) {
-      disconnectClients();
-    }
+    disconnectClients();
     throw new Refusal(Reason.SERVICE_UNAVAILABLE, "this server has stepped aside, because it is short of disk space;"
         + " use another server, or free space until it has 256 MiB", Details.NONE.retryAfter(1));
   }
