@@ -2,7 +2,7 @@
 # The suites of acceptance tests, and how one is chosen. Sourced by ./dev and .ci/run, in the root of the checkout.
 # Each class *IT has one JUnit tag: core, machines, or the name of a suite. SuitesTest checks that.
 
-readonly suites=(store api nodes install tutorials console failover volumes)
+readonly suites=(store api nodes install tutorials console failover volumes upgrade sites arm)
 
 # The suites that cover a file. The first matching line counts.
 suites_covering() {
@@ -10,21 +10,23 @@ suites_covering() {
     acceptance/*IT.java) [[ ! -e $1 ]] || tags_of "$1" ;;
     acceptance/*/tidy/*) ;;
     acceptance/*/agents/*) echo nodes install tutorials console failover ;;
-    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install failover volumes ;;
+    acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install failover volumes upgrade sites ;;
     acceptance/*) echo "${suites[*]}" ;;
     */src/test/*) ;;
-    docs/start/install.md | docs/operate/cluster.md | docs/operate/upgrades.md) echo install ;;
+    docs/start/install.md | docs/operate/cluster.md) echo install ;;
+    docs/operate/upgrades.md) echo install upgrade ;;
+    docs/start/docker.md) echo sites ;;
     docs/operate/backups.md | docs/operate/restore.md | docs/operate/support-bundle.md) echo install ;;
     docs/store/members.md | docs/store/recovery.md | docs/store/security.md) echo store ;;
     docs/reference/kubernetes-resources.md) echo api ;;
     examples/*) echo tutorials ;;
     docs/* | *.md) ;; # the core checks the other generated pages
-    store/* | raft/* | api/*) echo store api failover ;;
+    store/* | raft/* | api/*) echo store api failover arm ;;
     etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
     orchestrator/generator/*/tables/*) ;; # its output is committed
     orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover volumes ;;
-    orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes ;;
-    setup/*) echo api install failover volumes ;;
+    orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes upgrade sites ;;
+    setup/*) echo api install failover volumes upgrade sites ;;
     localcluster/* | images/*) echo nodes install tutorials failover ;;
     console/*) echo console ;;
     bench/*) echo nodes ;;

@@ -23,7 +23,7 @@ need_programs() {
       need_as_root /usr/lib/nginx/modules/ngx_stream_module.so:libnginx-mod-stream
       ((EUID != 0)) || { need_kubernetes && need_containerd_2; }
       ;;
-    install | failover) need_as_root /lib/systemd/systemd:systemd ;;
+    install | failover | upgrade | sites) need_as_root /lib/systemd/systemd:systemd ;;
     volumes)
       need_as_root /lib/systemd/systemd:systemd /usr/lib/postgresql:postgresql setfattr:attr mkfs.xfs:xfsprogs
       need_seaweedfs

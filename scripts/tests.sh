@@ -103,7 +103,7 @@ run_part() {
   # Without acceptance tests, no AOT caches are trained.
   [[ $1 != named || -n $(tags_of_classes "$names") ]] || selection+=(-DskipITs)
   # A guest needs a whole core. InstallIT often needs both, and allows no failed request. Starved nodes lose their leases.
-  [[ ! $1 =~ ^(install|failover|machines)$ && ($1 != named || -z $machines) ]] || selection+=(-Dtests.processes.integration=2)
+  [[ ! $1 =~ ^(install|failover|upgrade|sites|arm|machines)$ && ($1 != named || -z $machines) ]] || selection+=(-Dtests.processes.integration=2)
   started=$(mktemp)
   maven_tests -T3 --builder smart "${selection[@]}" "${options[@]}" && try_again "$started" "${options[@]}" || status=$?
   rm -f "$started"
