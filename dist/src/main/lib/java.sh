@@ -24,6 +24,16 @@ at_rest='-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:Arch
 # shellcheck disable=SC2034 # for the programs that read this
 plain_netty='-Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
+# A machine with less memory, in MiB, counts as small: its server trades speed for memory, and it trains no AOT caches.
+# shellcheck disable=SC2034 # for the programs that read this
+small_machine_mib=1200
+
+# Sets machine_mib to MemTotal, the file's first line.
+find_memory() {
+  read -r _ machine_mib _ </proc/meminfo
+  machine_mib=$((machine_mib / 1024))
+}
+
 # The release file gives a JDK's version without starting it (starting costs 40 ms).
 is_java_25() {
   [ -x "$1/bin/java" ] && [ -r "$1/release" ] && while IFS= read -r line; do

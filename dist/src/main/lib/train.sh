@@ -241,6 +241,10 @@ isolate() {
     cache_matches etcd '*.jar'; then
     exit 0
   fi
+  # Even if enough is free now, a server or pods that start during the training would run out of memory.
+  find_memory
+  ((machine_mib >= small_machine_mib)) ||
+    die "not training on a machine with $machine_mib MB of memory; Keelson works without the caches, but starts more slowly"
   if [[ $mode == --background ]]; then
     available=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
     ((available >= memory_needed_mb)) ||
