@@ -21,6 +21,7 @@ public enum Check {
   UNITS,
   DIRECTORIES,
   DISK,
+  MEMORY,
   SWAP,
   CLOCK,
   PORTS,

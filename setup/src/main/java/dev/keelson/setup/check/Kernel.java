@@ -7,8 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks the kernel's version, modules, cgroups and swap. */
+/** Checks the kernel's version, modules, cgroups, memory and swap. */
 final class Kernel {
+  /** Less than 1 GB and 512 MB, because MemTotal excludes what firmware and kernel reserve. */
+  private static final long SERVER_MIB_MIN = 900;
+  private static final long NODE_MIB_MIN = 410;
+
   private final Path root;
   private final Probe probe;
   private final Needs needs;
@@ -49,6 +53,19 @@ final class Kernel {
     return List.of(CgroupCheck.problem(root).map(problem -> Check.CGROUPS.error(problem.cause(), problem.remedy()))
         .orElse(Check.CGROUPS.ok("cgroup " + (Files.exists(root.resolve("sys/fs/cgroup/cgroup.controllers"))
             ? "v2" : "v1") + " with the controllers cpu, memory and pids")));
+  }
+
+  List<Finding> memory() throws IOException {
+    long mib = SystemText.lines(root.resolve("proc/meminfo")).stream()
+        .filter(line -> line.matches("MemTotal: +\\d+ kB")).map(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst().orElseThrow(() -> new IOException("cannot read MemTotal in /proc/meminfo")) >> 10;
+    var found = mib + " MiB of memory";
+    if (mib >= (needs.mayServe() ? SERVER_MIB_MIN : NODE_MIB_MIN)) {
+      return List.of(Check.MEMORY.ok(found));
+    }
+    return List.of(Check.MEMORY.warning(found + "; a server needs " + SERVER_MIB_MIN + " MiB and a node " + NODE_MIB_MIN
+        + " MiB, or pods may be evicted and processes killed",
+        mib >= NODE_MIB_MIN ? "add memory, or join this machine as a node" : "add memory"));
   }
 
   List<Finding> swap() {

@@ -33,6 +33,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
       findings.addAll(attempt(Check.KERNEL, kernel::version));
       findings.addAll(attempt(Check.MODULES, kernel::modules));
       findings.addAll(attempt(Check.CGROUPS, kernel::cgroups));
+      findings.addAll(attempt(Check.MEMORY, kernel::memory));
       findings.addAll(attempt(Check.SWAP, kernel::swap));
       findings.addAll(attempt(Check.PROGRAMS, programs::installed));
       findings.addAll(attempt(Check.VERSIONS, programs::versions));

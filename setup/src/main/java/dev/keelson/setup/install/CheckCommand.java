@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     preprocessor = SetupFlags.GivenKeys.class,
     description = {
         "Checks whether this machine can be a node or server, and prints a fix for each problem.",
-        "Covers kernel, modules, cgroups, programs and versions, disk, swap, clock, ports, firewall, and connectivity"
+        "Covers kernel, modules, cgroups, programs, disk, memory, swap, clock, ports, firewall, and connectivity"
             + " to the servers. It changes nothing. Without root, it skips some checks and lists them."
     },
     footer = {"", "The flags of \"keelson server\" and \"keelson agent\" are accepted too, and /etc/keelson/config.yaml"

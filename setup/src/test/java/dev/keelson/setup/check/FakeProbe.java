@@ -43,6 +43,7 @@ public class FakeProbe implements Probe {
     put("proc/sys/kernel/osrelease", RELEASE + "\n");
     put("proc/self/mountinfo", "30 23 0:26 / /sys/fs/cgroup rw - cgroup2 cgroup2 rw\n");
     put("sys/fs/cgroup/cgroup.controllers", "cpuset cpu io memory pids\n");
+    put("proc/meminfo", "MemTotal:        4000000 kB\n");
     put("proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n");
     put("lib/modules/" + RELEASE + "/modules.dep",
         MODULES.stream().map(name -> "kernel/" + name + ".ko.xz:\n").collect(Collectors.joining()));

@@ -147,6 +147,19 @@ final class CheckCommandTest {
   }
 
   @Test
+  void the_role_decides_how_much_memory_is_enough() throws Exception {
+    machine.put("proc/meminfo", "MemTotal:         921600 kB\nMemFree:   1 kB\n");
+    shows("--as=server", "ok memory 900 MiB");
+    machine.put("proc/meminfo", "MemTotal:         419840 kB\n");
+    shows("--as=node", "ok memory 410 MiB");
+    shows("", "warning memory 410 MiB", "join this machine as a node", "exit 0");
+    machine.put("proc/meminfo", "MemTotal:         419839 kB\n");
+    shows("--as=node", "warning memory 409 MiB", "fix: add memory\n");
+    machine.delete("proc/meminfo");
+    shows("", "skipped memory", "exit 0");
+  }
+
+  @Test
   void the_pods_of_another_kubelet_are_a_warning() throws Exception {
     Files.createDirectories(directory.resolve("var/lib/kubelet/pods"));
     shows("", "0 errors, 0 warnings");
