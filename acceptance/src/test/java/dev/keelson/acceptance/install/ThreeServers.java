@@ -9,6 +9,7 @@ import static dev.keelson.acceptance.install.WebApplication.fetchFrom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 
@@ -36,6 +37,7 @@ final class ThreeServers {
     installEarlierVersion();
     createCluster();
     refuseMistakes();
+    runFirstApplication();
     startApplication();
     var client = new SteadyClient(site, operator());
     var readySince = operator().succeeds(READY_SINCE);
@@ -89,6 +91,12 @@ final class ThreeServers {
 
     site.machine(2).refuses("keelson reset", "keelson init");
     operator().refuses("server token", "keelson join --as=server " + manual.nodeToken() + "@https://10.0.0.1:6443");
+  }
+
+  private void runFirstApplication() {
+    var printed = site.machine(1)
+        .succeeds(manual.commands("Run a first application") + manual.commands("Run a first application 2"));
+    assertTrue(printed.contains(PAGE), printed);
   }
 
   /** The pods are on the node: those of a dead machine would stay endpoints until it is NotReady. */
