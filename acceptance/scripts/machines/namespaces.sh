@@ -3,6 +3,7 @@
 #
 #   namespaces.sh DIR up N [IP]       boots machine N (1 to 9): host name mN, address IP (default: 10.0.0.N)
 #   namespaces.sh DIR run N WORD...   runs a command there as root; with N = hub, on their network at 10.0.0.254
+#   namespaces.sh DIR limit N MIB     limits its memory, without swap, until its power is cut
 #   namespaces.sh DIR cut N           cuts its power; its disk stays in DIR/mN
 #   namespaces.sh DIR down            ends all machines and deletes DIR
 #
@@ -101,4 +102,16 @@ cut_power() {
   [[ ! -e /run/netns/$prefix-$1 ]] || ip netns delete "$prefix-$1"
 }
 
-main "$@"
+limit_memory() {
+  local cgroup bytes=$(($2 << 20))
+  for cgroup in $(cgroups "$1"); do
+    [[ ! -e $cgroup/memory.max ]] || echo $bytes >"$cgroup/memory.max"
+    [[ ! -e $cgroup/memory.swap.max ]] || echo 0 >"$cgroup/memory.swap.max"
+    [[ ! -e $cgroup/memory.limit_in_bytes ]] || echo $bytes >"$cgroup/memory.limit_in_bytes"
+    [[ ! -e $cgroup/memory.memsw.limit_in_bytes ]] || echo $bytes >"$cgroup/memory.memsw.limit_in_bytes"
+  done
+  cp "$here/meminfo.sh" "$directory/share/meminfo-$1.sh"
+  run "$1" systemd-run --quiet --unit=meminfo --service-type=forking bash "/mnt/meminfo-$1.sh"
+}
+
+if [[ $2 == limit ]]; then limit_memory "${@:3}"; else main "$@"; fi

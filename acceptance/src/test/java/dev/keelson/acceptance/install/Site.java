@@ -122,6 +122,11 @@ final class Site implements AutoCloseable {
     control("up " + number + " " + address);
   }
 
+  /** Limits a running machine in namespaces. Its /proc/meminfo follows, and /run/peak-mib has its highest use. */
+  void limitMemory(int number, int mib) {
+    control("limit " + number + " " + mib);
+  }
+
   Shell machine(int number) {
     return shellOn(Integer.toString(number), "m" + number);
   }
