@@ -7,13 +7,15 @@ import java.util.Map;
  * The properties that a node reports about its machine.
  *
  * @param addresses its own, of its pods' host network, the usual one first
+ * @param externalAddresses its public ones, which may be those of a router
  * @param capacity quantities by resource: cpu, memory, pods, ephemeral-storage
  * @param labels beside those that every node has
  * @param taints set only when the Node object is created
  * @param providerId the ID of the machine at its cloud provider; empty for none
  */
-public record NodeInfo(String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels,
-    List<InitialTaint> taints, String providerId, Machine machine) {
+public record NodeInfo(String name, List<String> addresses, List<String> externalAddresses,
+    Map<String, String> capacity, Map<String, String> labels, List<InitialTaint> taints, String providerId,
+    Machine machine) {
   /**
    * What runs there.
    *
@@ -30,14 +32,15 @@ public record NodeInfo(String name, List<String> addresses, Map<String, String> 
 
   public NodeInfo {
     addresses = List.copyOf(addresses);
+    externalAddresses = List.copyOf(externalAddresses);
     capacity = Map.copyOf(capacity);
     labels = Map.copyOf(labels);
     taints = List.copyOf(taints);
   }
 
-  /** A node without taints and provider ID. */
+  /** A node without external addresses, taints and provider ID. */
   public NodeInfo(
       String name, List<String> addresses, Map<String, String> capacity, Map<String, String> labels, Machine machine) {
-    this(name, addresses, capacity, labels, List.of(), "", machine);
+    this(name, addresses, List.of(), capacity, labels, List.of(), "", machine);
   }
 }

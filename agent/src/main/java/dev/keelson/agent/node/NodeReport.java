@@ -60,6 +60,8 @@ final class NodeReport {
     status.setConditions(conditions);
     var addresses = status.editAddresses();
     live.info().addresses().forEach(ip -> addresses.add(NodeAddress.empty().setType("InternalIP").setAddress(ip)));
+    live.info().externalAddresses()
+        .forEach(ip -> addresses.add(NodeAddress.empty().setType("ExternalIP").setAddress(ip)));
     addresses.add(NodeAddress.empty().setType("Hostname").setAddress(live.info().name()));
     status.editDaemonEndpoints().editKubeletEndpoint().setPort(live.port());
     status.setNodeInfo(info(live));

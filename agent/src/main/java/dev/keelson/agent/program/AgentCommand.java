@@ -80,6 +80,11 @@ public final class AgentCommand implements Callable<Integer> {
           + " (default: the address of the interface with the default route).")
   private List<String> addresses = List.of();
 
+  @Option(names = "--node-external-ip", paramLabel = "ADDRESS", split = ",",
+      description = "Public IP address of this node or of its router, reported as its ExternalIP and used by WireGuard"
+          + " peers in other networks; for dual-stack, two addresses, separated by a comma (default: none).")
+  private List<String> externalAddresses = List.of();
+
   @Option(names = "--port", paramLabel = "PORT", defaultValue = "10250",
       description = "HTTPS port of the kubelet API, which serves logs, exec, port forwarding and metrics"
           + " (default: ${DEFAULT-VALUE}).")
@@ -224,7 +229,8 @@ public final class AgentCommand implements Callable<Integer> {
             ForwardClock.SYSTEM))
         : transport;
     var settings = new AgentSettings(data.toAbsolutePath(), nodeName,
-        addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, data, parts, life)) : addresses, port,
+        addresses.isEmpty() ? List.of(MachineRouting.nodeAddress(credentials, data, parts, life)) : addresses,
+        ExternalAddresses.parse(externalAddresses), port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
         new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
@@ -237,6 +243,7 @@ public final class AgentCommand implements Callable<Integer> {
   /** Checks the values that need no file and no cluster. Each error begins with its flag. */
   public void validate() throws IOException {
     var _ = limits();
+    var _ = ExternalAddresses.parse(externalAddresses);
     var _ = taints.parse();
     var _ = lifeFlags.gracePeriods();
     runtimeOptions.validate();

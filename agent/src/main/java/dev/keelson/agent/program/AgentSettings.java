@@ -24,7 +24,8 @@ import java.util.function.Supplier;
  * @param flags the values of all flags, without credentials
  */
 record AgentSettings(
-    Path data, String name, List<String> addresses, int port, Optional<Path> runtime, Containers containers,
+    Path data, String name, List<String> addresses, ExternalAddresses external, int port,
+    Optional<Path> runtime, Containers containers,
     Path imageDirectory, Cluster cluster, Optional<Path> manifests, Map<String, String> labels,
     List<InitialTaint> taints,
     String providerId, Limits limits, CgroupFlags cgroups, VolumeFlags volumes, Supplier<Map<String, String>> flags) {

@@ -249,8 +249,8 @@ final class NodeAgent {
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
       RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
-    var info = new NodeInfo(settings.name(), settings.addresses(), machine.capacity(settings.limits().podsMax()),
-        settings.labels(), settings.taints(), settings.providerId(),
+    var info = new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
+        machine.capacity(settings.limits().podsMax()), settings.labels(), settings.taints(), settings.providerId(),
         machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     var heartbeats = parts.add(Heartbeats.start(client,
         new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
@@ -401,7 +401,7 @@ final class NodeAgent {
     var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
         new MetricSources(metrics::all, equipment.prober()::metrics),
         NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs, ForwardClock.SYSTEM));
-    certificate.start(server::present);
+    certificate.start(server::present, () -> settings.external().exclusive(settings.name(), nodes.lister().all()));
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);
       var _ = nodes.listen((_, after) -> after.ifPresent(follower::nodeChanged)); // ends with the informer

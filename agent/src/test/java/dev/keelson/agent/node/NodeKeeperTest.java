@@ -57,7 +57,7 @@ final class NodeKeeperTest {
   }
 
   private NodeKeeper keeper(Registration registration) {
-    var info = new NodeInfo("n1", List.of("10.0.0.1"), Map.of("cpu", "2"), Map.of(), List.of(), providerId,
+    var info = new NodeInfo("n1", List.of("10.0.0.1"), List.of(), Map.of("cpu", "2"), Map.of(), List.of(), providerId,
         new Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     EventRecorder recorder = (_, _, reason, _) -> events.add(reason);
     return new NodeKeeper(api, new LiveNode(info, Map.of("cpu", "1"), new MachineIds("m", "s", boot),

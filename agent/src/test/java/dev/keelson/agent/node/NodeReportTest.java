@@ -45,7 +45,7 @@ final class NodeReportTest {
 
   @Test
   void a_new_node_has_its_taints() {
-    var info = new NodeInfo("n1", List.of("172.16.0.1"), Map.of(), Map.of(),
+    var info = new NodeInfo("n1", List.of("172.16.0.1"), List.of(), Map.of(), Map.of(),
         List.of(new InitialTaint("a", "b", "NoSchedule"), new InitialTaint("c", "", "NoExecute")), "",
         new NodeInfo.Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     assertEquals("[{'key':'a','value':'b','effect':'NoSchedule'},{'key':'c','effect':'NoExecute'}]",

@@ -30,7 +30,7 @@ public final class ValueRules {
       return Optional.of("write each item as name=value");
     }
     return switch (key.name()) {
-      case "advertise-address", "bind-address", "node-ip" -> address(item);
+      case "advertise-address", "bind-address", "node-ip", "node-external-ip" -> address(item);
       case "cluster-dns" -> item.isEmpty() ? Optional.empty() : address(item);
       case "cluster-cidr", "service-cluster-ip-range" ->
           unless(IpSyntax.network(item).isEmpty(), "give a range in CIDR notation, such as 10.96.0.0/12");

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 record RestoredConfig(MachineConfig own, Request request) {
   private static final Pattern OF_MACHINE = Pattern.compile("join|name|node-name|node-ip|provider-id|write-kubeconfig"
       + "|(advertise|bind|healthz-bind)-address|(data|wal|cert)-dir|(listen|advertise)-.*-urls|initial-.*|discovery.*"
-      + "|witness|force-new-cluster|replace-cluster-.*");
+      + "|node-external-ip|witness|force-new-cluster|replace-cluster-.*");
 
   /** The other settings of an agent are its machine's. */
   private static final Set<String> OF_ALL_AGENTS = Set.of("cluster-dns", "cluster-domain");

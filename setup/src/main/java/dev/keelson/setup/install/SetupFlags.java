@@ -40,6 +40,11 @@ final class SetupFlags {
           + " cluster, or else of the default route, or else the machine's only address).")
   List<String> nodeIps = List.of();
 
+  @Option(names = "--node-external-ip", paramLabel = "ADDRESS",
+      description = "Public IP address of this machine or of its router, reported as the node's ExternalIP"
+          + " (default: none).")
+  List<String> externalIps = List.of();
+
   @Option(names = "--advertise-address", paramLabel = "ADDRESS",
       description = "IP address at which other machines reach this server (default: --node-ip).")
   @Nullable String advertiseAddress;

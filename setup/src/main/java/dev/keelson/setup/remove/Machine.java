@@ -28,7 +28,9 @@ record Machine(Optional<Node> node, Optional<ClusterMember> member) {
   private static boolean isOn(ClusterMember member, Node node, List<Node> nodes, List<ClusterMember> members) {
     var address = member.address();
     if (address.startsWith("127.") || address.equals("::1")
-        || node.status().addresses().stream().noneMatch(each -> each.address().equals(address))) {
+        || node.status().addresses().stream() // machines behind one router share their ExternalIP
+            .noneMatch(each -> each.address().equals(address)
+                && (!each.type().equals("ExternalIP") || member.name().equals(node.name())))) {
       return false;
     }
     // One that has a namesake belongs to that.

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,7 @@ public final class ServingCertificate implements AutoCloseable {
   private static final Duration PAUSE_MIN = Duration.ofSeconds(5);
   /** The cluster deletes a request that has been pending for longer. */
   private static final Duration APPROVAL_MAX = Duration.ofDays(1);
+  private static final Duration OPTIONAL_APPROVAL_MAX = Duration.ofMinutes(2);
 
   private final Settings settings;
   private final ApiClient client;
@@ -55,6 +58,8 @@ public final class ServingCertificate implements AutoCloseable {
   /** The cluster's CAs after a rotation, the one that signs first; empty before. */
   private volatile List<X509Certificate> rotated = List.of();
   private Optional<Thread> thread = Optional.empty();
+  /** The optional addresses of the last request. If they were not granted, only a renewal requests them again. */
+  private List<InetAddress> requested = List.of();
 
   /** When the agent requests a certificate. */
   public enum Requests { NEVER, AS_NODE_USER, ALWAYS }
@@ -93,8 +98,12 @@ public final class ServingCertificate implements AutoCloseable {
   }
 
   private boolean isVerifiable(Identity identity) {
+    return serves(identity, settings.names());
+  }
+
+  private boolean serves(Identity identity, ServingNames names) {
     var authorities = rotated.isEmpty() ? settings.authorities() : rotated;
-    return NodeCredentials.serves(identity, settings.names(), authorities, clock.instant());
+    return NodeCredentials.serves(identity, names, authorities, clock.instant());
   }
 
   /** Requests a certificate of the first of these CAs if necessary, and returns whether no other one is in use. */
@@ -122,10 +131,15 @@ public final class ServingCertificate implements AutoCloseable {
 
   /** Keeps the certificate current in the background. The node must be registered. */
   public void start(Server server) {
+    start(server, List::of);
+  }
+
+  /** The same with further addresses, which are left out if the cluster does not approve them. */
+  public void start(Server server, Supplier<List<InetAddress>> optional) {
     thread = Optional.of(Worker.thread("serving certificate", () -> {
       try {
         while (true) {
-          var _ = rotations.tryAcquire(attempt(server).toMillis(), TimeUnit.MILLISECONDS);
+          var _ = rotations.tryAcquire(attempt(server, optional.get()).toMillis(), TimeUnit.MILLISECONDS);
         }
       } catch (InterruptedException ending) {
         Thread.currentThread().interrupt();
@@ -135,9 +149,9 @@ public final class ServingCertificate implements AutoCloseable {
   }
 
   /** Returns when to look again. */
-  private Duration attempt(Server server) throws InterruptedException {
+  private Duration attempt(Server server, List<InetAddress> optional) throws InterruptedException {
     try {
-      update(server);
+      update(server, optional);
       return signed.map(identity -> until(Membership.renewalDue(identity.certificate()), PERIOD)).orElse(PERIOD);
     } catch (IOException | Refusal | Unreachable failed) {
       LOG.warn("Failed to update the serving certificate; will retry: {}", failed.getMessage());
@@ -146,7 +160,7 @@ public final class ServingCertificate implements AutoCloseable {
     }
   }
 
-  private void update(Server server) throws IOException, InterruptedException {
+  private void update(Server server, List<InetAddress> optional) throws IOException, InterruptedException {
     if (signed.filter(identity -> !clock.instant().isBefore(expiry(identity))).isPresent()) {
       signed = Optional.empty();
       server.present(selfSigned());
@@ -154,8 +168,10 @@ public final class ServingCertificate implements AutoCloseable {
     annotate();
     if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate())))
         .filter(identity -> !clock.instant().isBefore(identity.certificate().getNotBefore().toInstant()))
+        .filter(identity -> optional.equals(requested) || serves(identity, names(optional)))
         .filter(this::isOfPresentAuthority).isEmpty() && mayRequest()) {
-      var identity = request();
+      var identity = request(optional);
+      requested = optional;
       server.present(identity);
       signed = Optional.of(identity);
       LOG.info("Using a serving certificate signed by the cluster, valid until {}", expiry(identity));
@@ -166,10 +182,24 @@ public final class ServingCertificate implements AutoCloseable {
     }
   }
 
-  private Identity request() throws IOException, InterruptedException {
+  private ServingNames names(List<InetAddress> optional) {
+    return settings.names().and(new ServingNames(List.of(), optional));
+  }
+
+  private Identity request(List<InetAddress> optional) throws IOException, InterruptedException {
+    if (!optional.isEmpty()) {
+      try {
+        return request(names(optional), OPTIONAL_APPROVAL_MAX);
+      } catch (IOException refused) {
+        LOG.warn("Requesting a serving certificate without --node-external-ip: {}", refused.getMessage());
+      }
+    }
+    return request(settings.names(), APPROVAL_MAX);
+  }
+
+  private Identity request(ServingNames names, Duration limit) throws IOException, InterruptedException {
     try {
-      return new CertificateRequester(client, clock)
-          .serving(settings.nodeName(), settings.names(), untilExpiry(APPROVAL_MAX));
+      return new CertificateRequester(client, clock).serving(settings.nodeName(), names, untilExpiry(limit));
     } catch (IOException | Refusal | Unreachable failed) {
       renewalErrors.increment();
       throw failed;
