@@ -13,8 +13,11 @@ import dev.keelson.orchestrator.client.account.AccountTransport;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.liveness.KernelProbe;
 import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.client.tunnel.TunnelClient;
 import dev.keelson.orchestrator.pki.NodeRotation;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +43,11 @@ record NodeAccess(Transport own, Transport cluster) {
           volumes.renewTokens();
           return Optional.of(wanted);
         }));
+  }
+
+  static TunnelClient tunnel(AgentSettings settings, InetSocketAddress listening) throws IOException {
+    return TunnelClient.start(
+        settings.name(), listening, settings.cluster().kubeconfigs(), settings.cluster().servers().learned());
   }
 
   static PeerProbes peerProbes(AgentSettings settings, Lister<Node> nodes) {

@@ -3,7 +3,8 @@
  *
  * <p>Enter at {@link dev.keelson.orchestrator.relay.Relay}. One virtual thread for each direction; a connection is used
  * for one request. After a protocol upgrade, bytes are forwarded unchanged: exec, attach and port-forward are between
- * the client and the agent, over SPDY or WebSocket.
+ * the client and the agent, over SPDY or WebSocket. An agent that cannot be reached directly is reached through {@link
+ * dev.keelson.orchestrator.relay.NodeTunnels}.
  *
  * <p>Must not know: what kubelets do.
  */

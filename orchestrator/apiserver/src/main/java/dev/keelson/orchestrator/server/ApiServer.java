@@ -20,6 +20,7 @@ import dev.keelson.serving.http.server.ListenAddress;
 import dev.keelson.serving.http.tls.Tls;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** A running API server. */
@@ -128,6 +130,11 @@ public final class ApiServer implements AutoCloseable {
 
   public List<InetSocketAddress> addresses() {
     return server.addresses();
+  }
+
+  /** Reports each fallback tunnel that an agent opens: its node and source address. The listener must not block. */
+  public void onTunnel(BiConsumer<String, InetAddress> listener) {
+    wiring.tunnels().onOpen(listener);
   }
 
   /** Fetches a short page from a node's agent, with this server's client certificate. */

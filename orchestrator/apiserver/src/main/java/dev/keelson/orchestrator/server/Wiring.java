@@ -25,6 +25,7 @@ import dev.keelson.orchestrator.bootstrap.TokenTracking;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.client.tunnel.TunnelProtocol;
 import dev.keelson.orchestrator.custom.AllKinds;
 import dev.keelson.orchestrator.custom.CustomKinds;
 import dev.keelson.orchestrator.custom.Definition;
@@ -57,6 +58,7 @@ import dev.keelson.orchestrator.registry.StoredLedger;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.registry.StoredPresence;
 import dev.keelson.orchestrator.relay.Dialer;
+import dev.keelson.orchestrator.relay.NodeTunnels;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.release.Release;
@@ -86,6 +88,7 @@ import dev.keelson.orchestrator.server.page.VersionPage;
 import dev.keelson.orchestrator.session.ConsoleLogin;
 import dev.keelson.orchestrator.storage.Compactor;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;
@@ -135,6 +138,7 @@ final class Wiring {
   private final Trimmer trimmer;
   private final ResourceCatalog catalog;
   private final CatalogLookup lookup;
+  private final NodeTunnels tunnels;
   private final Relay relay;
   private final NodeDestinations agents;
   private final AccessWiring access;
@@ -160,6 +164,7 @@ final class Wiring {
     this.catalog = parts.add(new ResourceCatalog(Registry.builtIn(schema, settings.runtime()), store,
         new Recorder(store, settings.history(), trimmer, clock), clock));
     this.lookup = new CatalogLookup(catalog);
+    this.tunnels = new NodeTunnels(node -> lookup.sureView(Node.TYPE, "", node).isPresent());
     this.relay = relay();
     this.agents = new NodeDestinations(lookup, settings.nodes().addressTypes());
     this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
@@ -192,6 +197,10 @@ final class Wiring {
     return routes;
   }
 
+  NodeTunnels tunnels() {
+    return tunnels;
+  }
+
   Access access() {
     return new Access(access.authorizer());
   }
@@ -221,6 +230,8 @@ final class Wiring {
     routes.addSelfAuthorizing("GET", NodeUsagePage.PATH,
         new NodeUsagePage(pipelines::usageHistory, summaries, access())::answer);
     routes.addSelfAuthorizing("GET", WorkloadsPage.PATH, new WorkloadsPage(lookup::entries, access(), clock)::answer);
+    routes.addSelfAuthorizing("GET", TunnelProtocol.CONTROL_PATH, tunnels::acceptControl);
+    routes.addSelfAuthorizing("GET", TunnelProtocol.STREAM_PATH, tunnels::acceptStream);
     var console = access.console(store, lookup, random);
     console.ifPresent(login -> routes.addSelfAuthorizing("POST", ConsoleLogin.TICKETS_PATH, login::issueTicket));
     var router = new Router(aggregator, availability,
@@ -277,7 +288,7 @@ final class Wiring {
         Stream.concat(now.signer().map(Identity::certificate).stream(), now.clientAuthorities().stream()).distinct()
             .toList());
     return new Relay(new Dialer(this::nodeIdentity, settings.nodes().authorities(), own,
-        settings.addressPolicy().without(settings.address()), clock), hasConsole());
+        settings.addressPolicy().without(settings.address()), tunnels, clock), hasConsole());
   }
 
   private boolean hasConsole() {
@@ -393,6 +404,7 @@ final class Wiring {
     families.addAll(work.families());
     families.addAll(access.families());
     families.addAll(auditor.families());
+    families.addAll(tunnels.families());
     families.addAll(store.metrics());
     families.add(Family.labelled("apiserver_storage_objects", Kind.GAUGE,
         "[STABLE] Number of stored objects at the time of last check split by kind.", this::storedObjects));

@@ -29,6 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DialerTest {
   private static final Issuer ISSUER = new Issuer(InstantSource.system(), new SecureRandom());
@@ -41,7 +43,7 @@ final class DialerTest {
     return new Dialer(() -> {
       var form = CertificateForm.client("server-" + made.incrementAndGet(), List.of(), PkiLimits.LIFETIME);
       return Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form));
-    }, List.of(), keys::clientAuthorities, new AddressPolicy(List.of(), loopback), clock);
+    }, List.of(), keys::clientAuthorities, new AddressPolicy(List.of(), loopback), new NodeTunnels(_ -> false), clock);
   }
 
   private ClusterKeys keys() throws IOException {
@@ -98,10 +100,10 @@ final class DialerTest {
     try (var signed = new TlsListener(keys.serving());
         var selfSigned = new TlsListener(NodeCredentials.serving(ISSUER, "n1", here, PkiLimits.LIFETIME));
         var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(), client))) {
-      dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", signed.port(), true)).close();
-      dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", selfSigned.port(), false)).close();
+      dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", signed.port(), true, "n1")).close();
+      dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", selfSigned.port(), false, "n1")).close();
       for (var wrong : List.of(selfSigned, nameless)) {
-        var backend = new Backend(Role.AGENT, true, "127.0.0.1", wrong.port(), true);
+        var backend = new Backend(Role.AGENT, true, "127.0.0.1", wrong.port(), true, "n1");
         var message = assertThrows(DialException.class, () -> dialer.open(backend)).getMessage();
         assertTrue(String.valueOf(message).contains("failed to verify certificate"), message);
       }
@@ -136,7 +138,7 @@ final class DialerTest {
         var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(),
             CertificateForm.client("nameless", List.of(), PkiLimits.LIFETIME)))) {
       var dialer = new Dialer(Optional::empty, keys.clientAuthorities(), List::of,
-          new AddressPolicy(List.of(), true), InstantSource.system());
+          new AddressPolicy(List.of(), true), new NodeTunnels(_ -> false), InstantSource.system());
       dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", known.port())).close();
       assertEquals(refused + "certificate signed by unknown authority", refusal(dialer, "127.0.0.1", strange));
       assertEquals(refused + "cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs",
@@ -146,6 +148,17 @@ final class DialerTest {
       // Those who run in pods need no certificate that anybody knows.
       dialer.open(new Backend(Role.POD, true, "127.0.0.1", strange.port())).close();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "CN=n1 | true | false",
+      "CN=system:node:n1,O=system:nodes | true | false",
+      "CN=system:node:n10,O=system:nodes | false | true",
+      "CN=n1@1700000000 | false | false",
+      "CN=n1@1700000000 | true | true"})
+  void the_subject_shows_another_machine(String subject, boolean hasTunnel, boolean other) {
+    assertEquals(other, Dialer.isOtherMachine(subject, "n1", hasTunnel));
   }
 
   private static String refusal(Dialer dialer, String host, TlsListener listener) {

@@ -64,7 +64,7 @@ public final class NodeDestinations {
           + " so logs, exec and port-forward are unavailable");
     }
     var verifiable = object.annotation(NodeCredentials.VERIFIABLE).equals("true");
-    return new Backend(role, true, address(status), port, verifiable);
+    return new Backend(role, true, address(status), port, verifiable, node);
   }
 
   private String address(NodeStatus status) {

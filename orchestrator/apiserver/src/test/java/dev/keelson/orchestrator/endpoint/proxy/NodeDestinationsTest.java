@@ -26,7 +26,8 @@ final class NodeDestinationsTest {
       "n:9100, POD, false, 9100",
       "https:n:9100, POD, true, 9100"})
   void only_the_agents_port_is_the_agent(String name, Backend.Role role, boolean secure, int port) {
-    assertEquals(new Backend(role, secure, "10.0.0.1", port), nodes.proxied(ProxyName.parse(name), "/").backend());
+    assertEquals(new Backend(role, secure, "10.0.0.1", port, false, role == Backend.Role.POD ? "" : "n"),
+        nodes.proxied(ProxyName.parse(name), "/").backend());
   }
 
   @ParameterizedTest

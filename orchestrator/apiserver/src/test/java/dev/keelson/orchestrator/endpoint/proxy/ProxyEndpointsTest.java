@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.admission.Trees;
 import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.relay.Dialer;
+import dev.keelson.orchestrator.relay.NodeTunnels;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.types.core.v1.EndpointSubset;
 import java.time.InstantSource;
@@ -26,7 +27,7 @@ final class ProxyEndpointsTest {
   private final ProxyEndpoints proxies =
       new ProxyEndpoints(lookup, new Relay(
           new Dialer(Optional::empty, List.of(), List::of, new AddressPolicy(List.of(), false),
-              InstantSource.system()), true));
+              new NodeTunnels(_ -> false), InstantSource.system()), true));
 
   private Optional<String> first(String... addresses) {
     var all = Trees.json("{'addresses':[" + String.join(",", addresses) + "]}");

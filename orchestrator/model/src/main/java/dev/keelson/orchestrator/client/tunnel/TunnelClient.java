@@ -1,0 +1,162 @@
+package dev.keelson.orchestrator.client.tunnel;
+
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.https.LearnedServers;
+import dev.keelson.orchestrator.client.tunnel.TunnelConnection.Rejected;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a control connection to each server, and opens the streams that they request. */
+public final class TunnelClient implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
+  private static final Duration SILENCE_MAX = TunnelProtocol.PING_INTERVAL.plusSeconds(15);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(500);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(4);
+
+  /** Each rejection costs a TLS handshake, and may be audited. */
+  private static final Duration REJECTED_PAUSE_MAX = Duration.ofMinutes(2);
+
+  private static final int STREAMS_MAX = 512;
+
+  private final String query;
+  private final InetSocketAddress agent;
+  private final SequencedMap<String, Path> given = new LinkedHashMap<>();
+  private final LearnedServers learned;
+  private final Duration silenceMax;
+  private final Set<String> followed = ConcurrentHashMap.newKeySet();
+  private final Semaphore streams = new Semaphore(STREAMS_MAX);
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("tunnel-", 0).factory());
+
+  private TunnelClient(String node, InetSocketAddress agent, LearnedServers learned, Duration silenceMax) {
+    this.query = "?node=" + node;
+    this.agent = agent;
+    this.learned = learned;
+    this.silenceMax = silenceMax;
+  }
+
+  /**
+   * Connects in the background, to the servers of the kubeconfigs and to the learned ones.
+   *
+   * @param agent the only address that streams lead to
+   */
+  public static TunnelClient start(String node, InetSocketAddress agent, List<Path> kubeconfigs, LearnedServers learned)
+      throws IOException {
+    return start(node, agent, kubeconfigs, learned, SILENCE_MAX);
+  }
+
+  static TunnelClient start(String node, InetSocketAddress agent, List<Path> kubeconfigs, LearnedServers learned,
+      Duration silenceMax) throws IOException {
+    var client = new TunnelClient(node, agent, learned, silenceMax);
+    for (var file : kubeconfigs) {
+      client.given.putIfAbsent(Kubeconfig.read(file).server(), file);
+    }
+    client.spawn(client::followServers);
+    return client;
+  }
+
+  /** The kubeconfig for each URL. */
+  private Map<String, Path> servers() {
+    var servers = new LinkedHashMap<>(given);
+    learned.urls().forEach(url -> servers.putIfAbsent(url, given.firstEntry().getValue()));
+    return servers;
+  }
+
+  private void followServers() {
+    do {
+      servers().forEach((url, kubeconfig) -> {
+        if (followed.add(url)) {
+          spawn(() -> stayConnected(url, kubeconfig));
+        }
+      });
+    } while (sleep(PAUSE_MAX));
+  }
+
+  /** A server that has left the list keeps its connection until it closes it, because it may still serve requests. */
+  private void stayConnected(String url, Path kubeconfig) {
+    var pause = PAUSE_MIN;
+    boolean reported = false;
+    try {
+      do {
+        try (var connection = TunnelConnection.open(url, kubeconfig, TunnelProtocol.CONTROL_PATH + query)) {
+          LOG.info("Opened the fallback tunnel to {}", url);
+          pause = PAUSE_MIN;
+          reported = false;
+          connection.control(silenceMax, () -> spawn(() -> stream(url, kubeconfig)));
+        } catch (IOException failed) {
+          if (!reported && !threads.isShutdown()) {
+            LOG.info("The fallback tunnel to {} is down; will retry: {}", url, Causes.ofConnection(failed));
+          }
+          reported = true;
+          pause = nextPause(pause, failed);
+        }
+      } while (sleep(pause) && servers().containsKey(url));
+    } finally {
+      followed.remove(url);
+    }
+  }
+
+  static Duration nextPause(Duration last, IOException failure) {
+    boolean lasting = failure instanceof SSLException
+        || (failure instanceof Rejected rejected && rejected.status() < 500);
+    return Collections.min(List.of(last.multipliedBy(2), lasting ? REJECTED_PAUSE_MAX : PAUSE_MAX));
+  }
+
+  private void stream(String url, Path kubeconfig) {
+    if (!streams.tryAcquire()) {
+      LOG.warn("Refused a tunnel stream for {}: {} streams are already open", url, STREAMS_MAX);
+      return;
+    }
+    try (var connection = TunnelConnection.open(url, kubeconfig, TunnelProtocol.STREAM_PATH + query)) {
+      connection.forward(agent);
+    } catch (IOException failed) {
+      boolean unneeded = failed instanceof Rejected rejected && rejected.status() == 410;
+      if (!unneeded && !threads.isShutdown()) {
+        LOG.warn("Failed to open a tunnel stream for {}: {}", url, Causes.ofConnection(failed));
+      }
+    } finally {
+      streams.release();
+    }
+  }
+
+  private void spawn(Runnable task) {
+    try {
+      threads.execute(task);
+    } catch (RejectedExecutionException _) {
+      // The client is closed.
+    }
+  }
+
+  /** Returns false if the client is closed. */
+  private boolean sleep(Duration pause) {
+    try {
+      Thread.sleep(pause);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return !threads.isShutdown();
+  }
+
+  /** Interrupting a virtual thread closes the socket on which it waits. */
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}
