@@ -56,7 +56,7 @@ final class ArchitectureTest {
   /** The packages of orchestrator/model. */
   private static final Set<String> MODEL = Set.of("client", "codec", "defaults", "metrics", "object", "pki", "pod",
       "quota", "release", "rules", "schema", "selector", "status", "types", "user", "value", "view", "volume",
-      "zpages", "fencing");
+      "zpages", "fencing", "upgrade");
 
   @ArchTest
   static final ArchRule base_depends_on_nothing = noClasses()

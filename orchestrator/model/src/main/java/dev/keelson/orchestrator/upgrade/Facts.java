@@ -1,0 +1,70 @@
+package dev.keelson.orchestrator.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+
+/**
+ * What a machine reports about its installation and its latest order.
+ *
+ * @param machine the same for the server and the agent of a machine, until it reboots
+ * @param obstacle why the machine cannot be upgraded, or empty
+ * @param switchedOff whether {@link #SWITCH} exists
+ * @param message the current step, or why the order has failed and which version is installed now
+ */
+public record Facts(String machine, Installed installed, String obstacle, boolean switchedOff, String orderId,
+    State state, String message) {
+  /** A machine with this file refuses all orders. */
+  public static final String SWITCH = "/etc/keelson/no-upgrade";
+
+  /** The progress of an order. */
+  public enum State {
+    NONE,
+    STAGING,
+    STAGED,
+    /** Includes the wait for health, and the return after a failure. */
+    INSTALLING,
+    DONE,
+    FAILED
+  }
+
+  /**
+   * The installed package.
+   *
+   * @param previousVersion what a rollback would install, or empty
+   */
+  public record Installed(
+      String version, String arch, PackageKind kind, String prefix, long freeBytes, String previousVersion) {}
+
+  public static Facts of(JsonNode json) {
+    return VolumeJson.read(json, Facts.class);
+  }
+
+  public ObjectNode toJson() {
+    return VolumeJson.write(this);
+  }
+
+  public String version() {
+    return installed.version();
+  }
+
+  public String arch() {
+    return installed.arch();
+  }
+
+  public PackageKind kind() {
+    return installed.kind();
+  }
+
+  public long freeBytes() {
+    return installed.freeBytes();
+  }
+
+  public String previousVersion() {
+    return installed.previousVersion();
+  }
+
+  Facts with(String order, State reached, String text) {
+    return new Facts(machine, installed, obstacle, switchedOff, order, reached, text);
+  }
+}

@@ -1,0 +1,182 @@
+package dev.keelson.orchestrator.upgrade;
+
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.client.files.SharedFile;
+import dev.keelson.orchestrator.upgrade.Facts.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the orders for this machine, one at a time. Any thread. */
+public final class LocalUpgrades implements AutoCloseable {
+  /** Below the root directory. It holds the fetched package, the previous version and the installation's state. */
+  public static final String DIRECTORY = "var/lib/keelson-upgrade";
+  /** Below the root directory. It exists only during an installation. */
+  public static final String UNIT = "etc/systemd/system/keelson-upgrade.service";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LocalUpgrades.class);
+  private static final int FETCHES_MAX = 12;
+
+  private final UpgradeScript script;
+  private final Duration retryDelay;
+  /** Of an order that the script does not know yet. After a restart, the order is staged again. */
+  private volatile @Nullable Progress progress;
+  private @Nullable Thread worker;
+  private @Nullable Runnable next;
+
+  /** Downloads the package of an order. */
+  @FunctionalInterface
+  public interface Fetch {
+    void to(Order order, Path file) throws IOException, InterruptedException;
+  }
+
+  /** @param after the order that the script knew at the time; a later one supersedes this progress */
+  private record Progress(String orderId, String after, State state, String message) {}
+
+  LocalUpgrades(UpgradeScript script, Duration retryDelay) {
+    this.script = script;
+    this.retryDelay = retryDelay;
+  }
+
+  public static LocalUpgrades ofThisProcess() {
+    var home = Path.of(System.getProperty("keelson.home", "/nonexistent"));
+    return new LocalUpgrades(new UpgradeScript(home, Path.of("/")), Duration.ofSeconds(5));
+  }
+
+  /** Blocks while a shell runs, and writes nothing. */
+  public Facts facts() {
+    return withProgress(script.describe());
+  }
+
+  /** Returns at once. Repeat the order until it is done or has failed: it is dropped while another is installed. */
+  public synchronized void follow(Order order, Fetch fetch) {
+    next = () -> advance(order, fetch);
+    if (worker == null) {
+      worker = Thread.ofPlatform().daemon().name("upgrade").start(this::work);
+    }
+  }
+
+  private void work() {
+    for (var task = take(); task != null; task = take()) {
+      try {
+        task.run();
+      } catch (RuntimeException broken) {
+        LOG.error("Failed to follow an upgrade order", broken);
+      }
+    }
+  }
+
+  private synchronized @Nullable Runnable take() {
+    var task = next;
+    next = null;
+    if (task == null) {
+      worker = null;
+    }
+    return task;
+  }
+
+  private Facts withProgress(Facts stored) {
+    var own = progress;
+    return own == null || !own.after().equals(stored.orderId()) ? stored
+        : stored.with(own.orderId(), own.state(), own.message());
+  }
+
+  private void advance(Order order, Fetch fetch) {
+    var stored = script.describe();
+    if (stored.state() == State.INSTALLING) {
+      resume();
+      return;
+    }
+    var facts = withProgress(stored);
+    var state = facts.orderId().equals(order.id()) ? facts.state() : State.NONE;
+    if (stored.orderId().equals(order.id()) || state == State.FAILED || (state == State.STAGED && !order.install())) {
+      return;
+    }
+    try {
+      if (state != State.STAGED) {
+        progress = new Progress(order.id(), stored.orderId(), State.STAGING, "fetching " + order.version());
+      }
+      // Again before the installation, because the machine or the file may have changed since.
+      stage(order, stored, fetch);
+      if (order.install()) {
+        LOG.info("Installing version {}; see \"journalctl -u keelson-upgrade\"", order.version());
+        script.run("start", order.id(), order.version(), order.rollback() ? "previous" : "fetched");
+      }
+      progress = new Progress(order.id(), stored.orderId(), State.STAGED, "");
+    } catch (IOException | RuntimeException failed) {
+      // A process that is stopping has not refused the order.
+      if (!Thread.currentThread().isInterrupted()) {
+        LOG.warn("Refused to install version {}: {}", order.version(), Causes.of(failed));
+        progress =
+            new Progress(order.id(), stored.orderId(), State.FAILED, Causes.of(failed) + "; nothing was changed");
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void resume() {
+    try {
+      script.run("resume");
+    } catch (IOException replaced) {
+      LOG.debug("Failed to run upgrade.sh, which the installation may be replacing", replaced);
+    }
+  }
+
+  private void stage(Order order, Facts facts, Fetch fetch) throws IOException, InterruptedException {
+    var refusal = Preflight.refusal(order, facts);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+    if (order.rollback()) {
+      return;
+    }
+    script.createDirectory();
+    try {
+      if (!isFetched(order)) {
+        download(order, fetch);
+      }
+      script.run("check");
+    } catch (IOException refused) {
+      Files.deleteIfExists(script.fetched());
+      throw refused;
+    }
+  }
+
+  private void download(Order order, Fetch fetch) throws IOException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        Files.deleteIfExists(script.fetched());
+        fetch.to(order, script.fetched());
+        break;
+      } catch (IOException failed) {
+        if (attempt == FETCHES_MAX) {
+          throw new IOException("failed to fetch the package: " + Causes.of(failed), failed);
+        }
+        Thread.sleep(retryDelay);
+      }
+    }
+    if (!isFetched(order)) {
+      throw new IOException("the fetched package does not have the checksum " + order.sha256());
+    }
+  }
+
+  private boolean isFetched(Order order) throws IOException {
+    var file = script.fetched();
+    return Files.exists(file) && Files.size(file) == order.size()
+        && SharedFile.of(file).sha256().equals(order.sha256());
+  }
+
+  /** Cancels a download. An installation goes on. */
+  @Override
+  public synchronized void close() {
+    next = null;
+    if (worker != null) {
+      worker.interrupt();
+    }
+  }
+}

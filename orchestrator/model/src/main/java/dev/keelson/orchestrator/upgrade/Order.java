@@ -1,0 +1,36 @@
+package dev.keelson.orchestrator.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+
+/**
+ * What an administrator's plan requires of one machine.
+ *
+ * @param id new for each attempt; a machine carries out an order once
+ * @param size of the package, in bytes
+ * @param rollback whether to return to the version that the machine has kept, which needs no package
+ * @param install false to only fetch and check the package
+ */
+public record Order(
+    String id, String version, String sha256, long size, PackageKind kind, boolean rollback, boolean install) {
+  /** Where an agent reads its order. */
+  public static final String PATH = "/keelson/v1/upgrade-order";
+
+  /** For the package, two unpacked copies of it, and the saved version. */
+  public static long spaceNeeded(long packageBytes) {
+    return 6 * packageBytes;
+  }
+
+  public static Order of(JsonNode json) {
+    return VolumeJson.read(json, Order.class);
+  }
+
+  public ObjectNode toJson() {
+    return VolumeJson.write(this);
+  }
+
+  public Order toInstall() {
+    return new Order(id, version, sha256, size, kind, rollback, true);
+  }
+}

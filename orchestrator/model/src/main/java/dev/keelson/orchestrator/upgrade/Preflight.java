@@ -1,0 +1,35 @@
+package dev.keelson.orchestrator.upgrade;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** Decides whether a machine accepts an order, before it fetches anything. */
+final class Preflight {
+  private Preflight() {}
+
+  static Optional<String> refusal(Order order, Facts facts) {
+    if (!order.id().matches("[\\w.-]{1,100}") || !order.version().matches("[\\w.+~:-]{1,100}")) {
+      return Optional.of("the order's ID or version is malformed");
+    }
+    if (facts.switchedOff()) {
+      return Optional.of("upgrades are switched off by " + Facts.SWITCH);
+    }
+    if (!facts.obstacle().isEmpty()) {
+      return Optional.of(facts.obstacle());
+    }
+    if (order.rollback()) {
+      return order.version().equals(facts.previousVersion()) ? Optional.empty()
+          : Optional.of("version " + order.version() + " was not kept on this machine, so install it by hand");
+    }
+    if (order.kind() != facts.kind()) {
+      return Optional.of("this machine needs a package of the kind " + facts.kind().name().toLowerCase(Locale.ROOT));
+    }
+    if (PackageVersions.compare(order.version(), facts.version()) < 0) {
+      return Optional.of("version " + order.version() + " is older than the installed " + facts.version());
+    }
+    long needed = Order.spaceNeeded(order.size());
+    return facts.freeBytes() >= needed ? Optional.empty()
+        : Optional.of("the upgrade needs " + (needed >> 20) + " MiB of disk space in /var/lib and "
+            + facts.installed().prefix() + ", but only " + (facts.freeBytes() >> 20) + " MiB are free");
+  }
+}

@@ -1,0 +1,87 @@
+package dev.keelson.orchestrator.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.base.Sha256;
+import dev.keelson.orchestrator.upgrade.Facts.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(60)
+final class LocalUpgradesTest {
+  private static final Order ORDER = new Order("a", "2.0", Sha256.hex("new"), 3, PackageKind.DEB, false, false);
+
+  private final Path root;
+  private final LocalUpgrades upgrades;
+  private final AtomicInteger fetches = new AtomicInteger();
+
+  LocalUpgradesTest(@TempDir Path directory) throws IOException {
+    root = directory;
+    Files.createDirectories(root.resolve("var/lib"));
+    Files.writeString(Files.createDirectories(root.resolve("lib")).resolve("upgrade.sh"), """
+        cd "${0%/lib/*}" || exit
+        case $1 in
+          describe) printf 'kind=deb\\nversion=1.0\\nprevious=0.9\\n' ;;
+          start) echo "$*" >>started; printf 'order=%s\\nstate=DONE\\n' $2 >state; mv state var/lib/keelson-upgrade ;;
+        esac""");
+    upgrades = new LocalUpgrades(new UpgradeScript(root, root), Duration.ZERO);
+  }
+
+  private Facts follow(Order order, State until) {
+    upgrades.follow(order, (_, file) -> {
+      if (fetches.incrementAndGet() == 1) {
+        throw new IOException("the server is restarting");
+      }
+      Files.writeString(file, "new");
+    });
+    var facts = upgrades.facts();
+    while (facts.state() != until && !Thread.currentThread().isInterrupted()) {
+      facts = upgrades.facts();
+    }
+    return facts;
+  }
+
+  @Test
+  void a_staged_package_is_installed_only_when_the_order_says_so() throws IOException {
+    var staged = follow(Order.of(ORDER.toJson()), State.STAGED);
+    assertEquals(staged, Facts.of(staged.toJson()));
+    assertFalse(Files.exists(root.resolve("started")));
+    assertEquals("a", follow(ORDER.toInstall(), State.DONE).orderId());
+    assertEquals("start a 2.0 fetched\n", Files.readString(root.resolve("started")));
+    assertEquals(2, fetches.get());
+  }
+
+  @Test
+  void the_switch_also_stops_a_staged_order() throws IOException {
+    follow(ORDER, State.STAGED);
+    Files.createFile(Files.createDirectories(root.resolve("etc/keelson")).resolve("no-upgrade"));
+    assertEquals("upgrades are switched off by /etc/keelson/no-upgrade; nothing was changed",
+        follow(ORDER.toInstall(), State.FAILED).message());
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      0.9, new, 3,                  DEB,     false, older than the installed 1.0
+      2.0, new, 3,                  ARCHIVE, false, of the kind deb
+      2.0, old, 3,                  DEB,     false, does not have the checksum
+      2.0, new, 100000000000000000, DEB,     false, MiB of disk space
+      2 0, new, 3,                  DEB,     false, malformed
+      0.8, new, 0,                  DEB,     true,  was not kept
+      """)
+  void a_bad_order_is_refused(
+      String version, String content, long size, PackageKind kind, boolean rollback, String reason) {
+    var facts = follow(new Order("a", version, Sha256.hex(content), size, kind, rollback, true), State.FAILED);
+    assertTrue(facts.message().contains(reason), facts.message());
+    assertFalse(Files.exists(root.resolve("started")));
+  }
+}
