@@ -70,6 +70,7 @@ import dev.keelson.agent.server.MetricSources;
 import dev.keelson.agent.server.NodeServer;
 import dev.keelson.agent.server.NodeServerSettings;
 import dev.keelson.agent.server.StatsProvider;
+import dev.keelson.agent.server.UpgradeHandler;
 import dev.keelson.agent.volume.VolumeMetrics;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.job.VolumeService;
@@ -88,6 +89,7 @@ import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.upgrade.LocalUpgrades;
 import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -400,7 +402,8 @@ final class NodeAgent {
     }
     var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
         new MetricSources(metrics::all, equipment.prober()::metrics),
-        NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs, ForwardClock.SYSTEM));
+        NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs,
+        new UpgradeHandler(parts.add(LocalUpgrades.ofThisProcess()), access.own()), ForwardClock.SYSTEM));
     certificate.start(server::present, () -> settings.external().exclusive(settings.name(), nodes.lister().all()));
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);

@@ -50,8 +50,8 @@ public final class NodeServer implements AutoCloseable {
    */
   public static NodeServer open(
       NodeServerSettings settings, ApiClient client, NodePods nodePods, Streams streams, StatsProvider stats,
-      MetricSources metrics, Function<String, Reachability> peers, VolumeService volumes, InstantSource clock)
-      throws IOException {
+      MetricSources metrics, Function<String, Reachability> peers, VolumeService volumes, UpgradeHandler upgrades,
+      InstantSource clock) throws IOException {
     var identity = settings.identity();
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
     var authorities = new AtomicReference<>(settings.clientAuthorities());
@@ -62,7 +62,7 @@ public final class NodeServer implements AutoCloseable {
     var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
-          new RequestDispatcher(visitors, rights, pages, new VolumeHandlers(volumes), threads),
+          new RequestDispatcher(visitors, rights, pages, new VolumeHandlers(volumes), upgrades, threads),
           HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, threads);
       return new NodeServer(front, threads, tls, identity, authorities);
     } catch (IOException refused) {

@@ -22,14 +22,16 @@ final class RequestDispatcher implements HttpHandler {
   private final NodeAuthorization nodeAuthorization;
   private final RequestHandlers pages;
   private final VolumeHandlers volumes;
+  private final UpgradeHandler upgrades;
   private final Executor threads;
 
   RequestDispatcher(ClientAuthentication authentication, NodeAuthorization nodeAuthorization, RequestHandlers pages,
-      VolumeHandlers volumes, Executor threads) {
+      VolumeHandlers volumes, UpgradeHandler upgrades, Executor threads) {
     this.authentication = authentication;
     this.nodeAuthorization = nodeAuthorization;
     this.pages = pages;
     this.volumes = volumes;
+    this.upgrades = upgrades;
     this.threads = threads;
   }
 
@@ -40,6 +42,7 @@ final class RequestDispatcher implements HttpHandler {
       switch (route.page()) {
         case VolumeHandlers.STREAM_PAGE -> volumes.answer(call, route);
         case VolumeHandlers.PAGE -> serve(call, () -> volumes.answer(call, route));
+        case UpgradeHandler.PAGE -> serve(call, () -> upgrades.answer(call));
         default -> serve(call, () -> pages.answer(call, route));
       }
     }));

@@ -24,6 +24,8 @@ import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.upgrade.LocalUpgrades;
+import dev.keelson.orchestrator.upgrade.Order;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
@@ -49,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -71,6 +74,7 @@ final class NodeServerTest {
   private static Path directory = Path.of("");
 
   private final BlockingQueue<String> reviews = new LinkedBlockingQueue<>();
+  private final AtomicInteger orderReads = new AtomicInteger();
   private ClusterKeys keys;
   private NodeServer server;
   private HttpClient stranger;
@@ -105,7 +109,8 @@ final class NodeServerTest {
       }
     }, new NoStreams(), new FixedStats(), new MetricSources(
         () -> List.of(Family.gauge("of_agent", "", () -> 2)), () -> List.of(Family.gauge("of_probes", "", () -> 3))),
-        name -> name.equals("dead") ? Reachability.SILENT : Reachability.UNKNOWN, new EchoVolumes(), Clock.systemUTC());
+        name -> name.equals("dead") ? Reachability.SILENT : Reachability.UNKNOWN, new EchoVolumes(),
+        new UpgradeHandler(LocalUpgrades.ofThisProcess(), new Reviews()), Clock.systemUTC());
     stranger = client(Optional.empty());
     var form = CertificateForm.client("admin", List.of("system:masters"), Duration.ofDays(1));
     admin = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)));
@@ -140,6 +145,10 @@ final class NodeServerTest {
   private final class Reviews implements Transport {
     @Override
     public Answer send(Request request) {
+      if (request.target().equals(Order.PATH)) {
+        orderReads.incrementAndGet();
+        return new Answer(404, new byte[0]);
+      }
       var question = json(new String(request.body(), UTF_8));
       var spec = question.path("spec");
       reviews.add(spec.toString());
@@ -288,6 +297,16 @@ final class NodeServerTest {
     public void receive(String transfer, String token, Supplier<Link> accept) throws IOException {
       throw new IOException(transfer + " with " + token);
     }
+  }
+
+  @Test
+  void an_upgrade_order_is_read_from_the_servers_and_not_from_the_request() throws Exception {
+    var body = "no order".getBytes(UTF_8);
+    assertTrue(post(stranger, "/upgrade", body).startsWith("401"));
+    assertTrue(ask(admin, "/upgrade").contains("not installed from a package"));
+    assertEquals(0, orderReads.get());
+    assertTrue(post(admin, "/upgrade", body).contains("\"state\":\"NONE\""));
+    assertEquals(1, orderReads.get());
   }
 
   private String post(HttpClient client, int bytes) throws Exception {
