@@ -29,6 +29,7 @@ import dev.keelson.setup.backup.BackupCommand;
 import dev.keelson.setup.certs.CertsCommand;
 import dev.keelson.setup.config.ConfigOption;
 import dev.keelson.setup.install.CheckCommand;
+import dev.keelson.setup.install.HealthWait;
 import dev.keelson.setup.install.InitCommand;
 import dev.keelson.setup.install.JoinCommand;
 import dev.keelson.setup.install.RejoinCommand;
@@ -140,6 +141,10 @@ public final class Main implements Callable<Integer> {
     var rest = words.stream().skip(1).toList();
     if (name.equals("kubectl") && !rest.equals(List.of("--help")) && !rest.equals(List.of("-h"))) {
       return withReports(new CommandLine(KubectlCommand.with(rest))).execute();
+    }
+    // lib/upgrade.sh calls this. It is no subcommand, so that help and completion do not offer it.
+    if (name.equals(HealthWait.NAME)) {
+      return withReports(new CommandLine(new HealthWait())).execute(rest.toArray(String[]::new));
     }
     // lib/lab/bin/minikube calls this. It is no subcommand, because it exists only in the shell of "keelson lab".
     var minikube = name.equals("minikube") ? Minikube.commandLine(System.getenv(), Main::execute)
