@@ -6,6 +6,7 @@ import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.program.NodeReset;
 import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.upgrade.LocalUpgrades;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.Systemd;
 import dev.keelson.setup.machine.Unit;
@@ -60,6 +61,10 @@ final class Reset {
   }
 
   void run() throws IOException, InterruptedException {
+    if (Files.exists(layout.root().resolve(LocalUpgrades.UNIT))) {
+      throw new UserError("this machine is being upgraded; run the command again when \"journalctl -u keelson-upgrade\""
+          + " shows the result, and if that unit was stopped, start it first");
+    }
     var memberLock = installation.serverData().resolve("member/lock");
     if (MachineProcesses.find(words -> words.contains("dev.keelson.api.etcd.Main")).stream()
         .anyMatch(process -> MachineProcesses.hasOpen(process, memberLock))) {
@@ -87,6 +92,7 @@ final class Reset {
     }
     node.forget();
     data.deleteServer(installation);
+    data.files().delete(layout.root().resolve(LocalUpgrades.DIRECTORY));
     data.deleteConfiguration();
   }
 
