@@ -10,8 +10,8 @@ import java.util.Map;
  *
  * @param podRanges of the whole cluster; empty if nothing is to be accepted
  * @param nodes the addresses of the other nodes
- * @param tunnelPorts UDP ports, accepted from those addresses only
- * @param agentPort TCP port, likewise
+ * @param tunnelPorts UDP ports, accepted from those addresses only, except for WireGuard's
+ * @param agentPort TCP port, accepted from those addresses only
  */
 record Openings(List<String> podRanges, List<String> nodes, List<Integer> tunnelPorts, int agentPort) {
   static final Openings NONE = new Openings(List.of(), List.of(), List.of(), 0);
@@ -38,8 +38,12 @@ record Openings(List<String> podRanges, List<String> nodes, List<Integer> tunnel
     }
     // Services whose client and endpoint are both outside the pod ranges; the proxy marks their first packet.
     forward.addAll(List.of("-m mark --mark 0x4000/0x4000", "-m conntrack --ctstate RELATED,ESTABLISHED"));
+    if (tunnelPorts.contains(WireGuard.PORT)) { // It authenticates its peers, whose addresses NAT may change.
+      input.add("-p udp --dport " + WireGuard.PORT);
+    }
     nodes.stream().filter(node -> Family.of(node) == family).forEach(node -> {
-      tunnelPorts.forEach(port -> input.add("-s " + node + " -p udp --dport " + port));
+      tunnelPorts.stream().filter(port -> port != WireGuard.PORT)
+          .forEach(port -> input.add("-s " + node + " -p udp --dport " + port));
       input.add("-s " + node + " -p tcp --dport " + agentPort);
     });
     return Map.of("FORWARD", accepting(forward), "INPUT", accepting(input));

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class PodNetwork implements AutoCloseable {
     this.reporter = reporter;
     this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
     this.routing = new Routing(tools, clock, rounds::news);
-    this.wireGuard = new WireGuard(tools, settings.client());
+    this.wireGuard = new WireGuard(tools, settings.client(), clock);
     this.table = new NetworkTable(tools, hostPorts);
     this.firewall = new HostFirewall(tools, settings.state());
     this.guarded = guarded;
@@ -81,7 +82,7 @@ public final class PodNetwork implements AutoCloseable {
   /** The fields of a node that a round depends on. */
   private static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
-        WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node));
+        WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node), NodeIps.router(node));
   }
 
   private static int agentPort(Node node) {
@@ -174,6 +175,8 @@ public final class PodNetwork implements AutoCloseable {
     table.write(topology, plan.direct(), translated);
     openFirewall(openings(topology, node), node);
     var causes = new TreeMap<>(ranges.refusals());
+    all.stream().filter(other -> ClusterNetwork.isCutByNat(node, other)).forEach(other ->
+        causes.putIfAbsent(other.name(), "there is NAT between them; give the servers --pod-network=wireguard"));
     boolean encrypted = topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty();
     if (encrypted) {
       wireGuard.apply(topology, all).forEach(causes::putIfAbsent);

@@ -5,18 +5,21 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.security.interfaces.XECPrivateKey;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -41,13 +44,18 @@ final class WireGuard {
   private static final int HEADER_BYTES = 60;
   private static final int HEADER_BYTES_OF_SIX = 80;
   private static final int ETHERNET_MTU = 1_500;
+  /** Routers commonly forget an idle UDP flow after 30 seconds. */
+  private static final int KEEPALIVE_SECONDS = 25;
 
   private final Tools tools;
   private final ApiClient client;
+  private final InstantSource clock;
+  private final WireGuardEndpoints endpoints = new WireGuardEndpoints();
 
-  WireGuard(Tools tools, ApiClient client) {
+  WireGuard(Tools tools, ApiClient client, InstantSource clock) {
     this.tools = tools;
     this.client = client;
+    this.clock = clock;
   }
 
   static String publicKey(Node node) {
@@ -68,10 +76,11 @@ final class WireGuard {
       if (topology.link(DEVICE).isEmpty()) {
         create();
       }
-      var stored = tools.run("wg", "show", DEVICE, "private-key").strip();
+      var dump = tools.run("wg", "show", DEVICE, "dump");
+      var stored = dump.split("\t", 2)[0];
       var causes = new HashMap<String, String>();
       var configuration = "[Interface]\nPrivateKey = " + (KEY.matcher(stored).matches() ? stored : newKey())
-          + "\nListenPort = " + PORT + "\n" + peers(topology, nodes, causes);
+          + "\nListenPort = " + PORT + "\n" + peers(topology, nodes, dump, causes);
       tools.feed(configuration, "wg", "syncconf", DEVICE, "/dev/stdin");
       if (!fits) {
         tools.feed(topology.self().podNetworks().stream()
@@ -107,10 +116,13 @@ final class WireGuard {
   }
 
   /** If two nodes name the same key, the older one keeps it. */
-  static String peers(Topology topology, Collection<Node> nodes, Map<String, String> causes) {
+  private String peers(Topology topology, Collection<Node> nodes, String dump, Map<String, String> causes) {
     var others = topology.others().stream().collect(Collectors.toMap(Peer::name, peer -> peer));
     var keys = new HashSet<String>();
-    var text = new StringBuilder();
+    var ownExternal = nodes.stream().filter(node -> node.name().equals(topology.self().name()))
+        .flatMap(node -> external(node).stream()).toList();
+    var accepted = new HashMap<String, Peer>();
+    var candidates = new HashMap<String, List<String>>();
     for (var node : nodes.stream().sorted(Comparator.comparing(
         (Node each) -> each.metadata().creationTimestampText())).toList()) {
       var key = publicKey(node);
@@ -124,16 +136,21 @@ final class WireGuard {
             : "its annotation " + PUBLIC_KEY + " is invalid or equals that of an older node");
         continue;
       }
-      text.append("[Peer]\nPublicKey = ").append(key).append("\nAllowedIPs = ")
-          .append(String.join(", ", peer.podNetworks())).append('\n');
-      endpoint(topology.self(), peer).ifPresent(endpoint -> text.append("Endpoint = ").append(endpoint).append('\n'));
+      accepted.put(key, peer);
+      candidates.put(key, WireGuardEndpoints.candidates(topology, ownExternal, peer, external(node)));
     }
+    // syncconf keeps the endpoint of a peer whose section has none.
+    var changes = endpoints.changes(candidates, WireGuardEndpoints.parse(dump), clock.instant());
+    var text = new StringBuilder();
+    accepted.forEach((key, peer) -> text.append("[Peer]\nPublicKey = ").append(key)
+        .append("\nAllowedIPs = ").append(String.join(", ", peer.podNetworks()))
+        .append("\nPersistentKeepalive = ").append(KEEPALIVE_SECONDS)
+        .append(changes.containsKey(key) ? "\nEndpoint = " + changes.get(key) : "").append('\n'));
     return text.toString();
   }
 
-  private static Optional<String> endpoint(Peer self, Peer peer) {
-    return self.addresses().stream().flatMap(own -> peer.gateway(own).stream()).findFirst()
-        .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + PORT);
+  private static List<String> external(Node node) {
+    return NodeIps.external(node).stream().map(IpSyntax::text).toList();
   }
 
   /** Annotates the node with the key of its device, after {@link #apply}. */

@@ -131,6 +131,25 @@ class PathsBetweenNodesTest {
     assertFalse(left.matches("(?s).*(keelson-(vxlan|wg)|lookup 847).*"), left);
   }
 
+  /** Only m2 can begin a flow, and its packets arrive from another address and port. */
+  @Test
+  void wireguard_learns_an_endpoint_behind_nat_and_keeps_it_across_a_restart() throws Exception {
+    network.machine(2).tools().run("ip", "addr", "add", "10.99.0.77/24", "dev", "eth0");
+    network.machine(2).tools().feed("table ip router { chain c { type nat hook postrouting priority 90;"
+        + " udp dport 8473 snat to 10.99.0.77:40000; }; }", "nft", "-f", "-");
+    dropOnTheWire("ip daddr 10.99.0.2");
+    nodes.setMode("wireguard");
+    nodes.start(1, nodes.tools(1)).ready().get();
+    nodes.start(2, nodes.tools(2)).ready().get();
+    awaitPodsConnected();
+
+    nodes.stopAgents();
+    dropOnTheWire("udp dport 8473"); // so that it cannot be learned again
+    nodes.start(1, nodes.tools(1)).ready().get();
+    var endpoints = wg(nodes.tools(1), "endpoints");
+    assertTrue(endpoints.endsWith("10.99.0.77:40000"), endpoints);
+  }
+
   private static String wg(Tools tools, String field) throws Exception {
     return tools.run("wg", "show", WireGuard.DEVICE, field).strip();
   }

@@ -62,6 +62,14 @@ public record ClusterNetwork(Mode mode, boolean networkPolicy, boolean servicePr
         condition.type().equals("Ready") && condition.message().startsWith(NO_PLUGIN));
   }
 
+  /** Whether there is NAT between two nodes, which the first one's mode cannot cross. */
+  public static boolean isCutByNat(Node node, Node other) {
+    return !NodeIps.router(node).equals(NodeIps.router(other)) && switch (of(node).mode()) {
+      case AUTO, DIRECT, VXLAN -> true;
+      case WIREGUARD, NONE -> false;
+    };
+  }
+
   /** The mode that the node's annotation names, if this version does not have it. */
   public static Optional<String> unknownMode(Node node) {
     return Optional.of(node.annotation(MODE)).filter(text -> !text.isEmpty() && Mode.parse(text).isEmpty());

@@ -1,0 +1,68 @@
+package dev.keelson.agent.network.podnetwork;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides when a peer's endpoint is written. WireGuard learns endpoints from authenticated packets, and only a learned
+ * one leads through NAT, so an endpoint is replaced only if the peer is silent or has moved. No I/O; one thread.
+ */
+final class WireGuardEndpoints {
+  /** A session lasts no longer, and keepalives make a live peer renew it before. */
+  private static final Duration SILENCE_MAX = Duration.ofMinutes(3);
+  /** Enough for several handshake attempts. */
+  private static final Duration TRIAL = Duration.ofSeconds(20);
+  private static final String NONE = "(none)";
+
+  /** A peer as the device has it. */
+  record Observed(String endpoint, long receivedBytes) {}
+
+  private record Tracked(List<String> candidates, long receivedBytes, Instant deadline) {}
+
+  private final Map<String, Tracked> tracked = new HashMap<>();
+
+  /** The peers in the output of {@code wg show DEVICE dump}, by public key. */
+  static Map<String, Observed> parse(String dump) {
+    var peers = new HashMap<String, Observed>();
+    dump.lines().skip(1).map(line -> line.split("\t", -1)).filter(fields -> !fields[2].equals(NONE))
+        .forEach(fields -> peers.put(fields[0], new Observed(fields[2], Long.parseLong(fields[5]))));
+    return peers;
+  }
+
+  /** Where a peer may be reached, the likeliest first. Many routers do not loop their own public address back. */
+  static List<String> candidates(Topology topology, List<String> ownExternal, Peer peer, List<String> peerExternal) {
+    var own = topology.self().addresses();
+    var internal = own.stream().flatMap(address -> peer.gateway(address).stream()).limit(1).toList();
+    var external = peerExternal.stream()
+        .filter(address -> own.stream().anyMatch(each -> Peer.areAlike(each, address))).limit(2).toList();
+    boolean near = internal.stream().anyMatch(topology::isNear) || external.stream().anyMatch(ownExternal::contains);
+    return (near ? Stream.of(internal, external) : Stream.of(external, internal)).flatMap(List::stream).distinct()
+        .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + WireGuard.PORT).toList();
+  }
+
+  /** The endpoints to write. All maps are by public key. */
+  Map<String, String> changes(Map<String, List<String>> candidates, Map<String, Observed> device, Instant now) {
+    tracked.keySet().retainAll(candidates.keySet());
+    var changes = new HashMap<String, String>();
+    candidates.forEach((key, endpoints) -> change(key, endpoints, device.getOrDefault(key, new Observed(NONE, 0)), now)
+        .ifPresent(endpoint -> changes.put(key, endpoint)));
+    return changes;
+  }
+
+  private Optional<String> change(String key, List<String> candidates, Observed seen, Instant now) {
+    var before = tracked.get(key);
+    var deadline = before != null && before.receivedBytes() == seen.receivedBytes() ? before.deadline()
+        : now.plus(seen.receivedBytes() == 0 ? TRIAL : SILENCE_MAX);
+    int index = candidates.indexOf(seen.endpoint());
+    boolean moved = index < 0 && before != null && before.candidates().contains(seen.endpoint());
+    boolean replace = !candidates.isEmpty() && (seen.endpoint().equals(NONE) || moved || !now.isBefore(deadline));
+    tracked.put(key, new Tracked(candidates, seen.receivedBytes(), replace ? now.plus(TRIAL) : deadline));
+    return replace ? Optional.of(candidates.get((index + 1) % candidates.size()))
+        .filter(next -> !next.equals(seen.endpoint())) : Optional.empty();
+  }
+}
