@@ -227,6 +227,9 @@ final class ServerStart {
     started.member().reports().extend(started.encryption()::report);
     closing.add(started.handover().start());
     labelOwnNode(server, closing);
+    var nat = new NatDetector(server.client(User.SERVER));
+    closing.add(nat.start());
+    server.onTunnel(nat::tunnelOpened);
   }
 
   private void followKeys(Started started) {

@@ -1,12 +1,11 @@
 package dev.keelson.orchestrator.client.liveness;
 
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The nodes that take part in fast failover, and the names on which their agents and the servers agree. */
 public final class Machines {
@@ -26,22 +25,23 @@ public final class Machines {
 
   private Machines() {}
 
-  /** The address of the node's agent; empty if the node does not take part. */
+  /** The address of the node's agent; empty if the node does not take part. Behind NAT, it may be a stranger's. */
   public static Optional<InetSocketAddress> endpoint(Node node) {
     var version = node.annotation(ANNOTATION);
     int port = node.status().daemonEndpoints().kubeletEndpoint().port();
     if (version.isEmpty() || !version.equals(node.status().nodeInfo().kubeletVersion())
-        || port <= 0 || port > PORT_MAX) {
+        || port <= 0 || port > PORT_MAX || NodeIps.isBehindNat(node)) {
       return Optional.empty();
     }
-    return addresses(node).findFirst().filter(Machines::isRoutable).map(ip -> new InetSocketAddress(ip, port));
+    return NodeIps.internal(node).stream().findFirst().filter(NodeIps::isRoutable)
+        .map(ip -> new InetSocketAddress(ip, port));
   }
 
   /** Whether the URL's host is the name or an address of the node. */
   public static boolean hosts(Node node, String url) {
     var host = Optional.ofNullable(URI.create(url).getHost()).orElse("").replace("[", "").replace("]", "");
     return host.equals(node.name())
-        || IpSyntax.parse(host).filter(ip -> addresses(node).anyMatch(ip::equals)).isPresent();
+        || IpSyntax.parse(host).filter(NodeIps.internal(node)::contains).isPresent();
   }
 
   /** Whether the servers have declared the node's machine dead, and its agent has not reported since. */
@@ -51,15 +51,5 @@ public final class Machines {
 
   public static boolean isServer(Node node) {
     return node.metadata().labels().containsKey("node-role.kubernetes.io/control-plane");
-  }
-
-  private static Stream<InetAddress> addresses(Node node) {
-    return node.status().addresses().stream().filter(address -> address.type().equals("InternalIP"))
-        .flatMap(address -> IpSyntax.parse(address.address()).stream());
-  }
-
-  /** Nodes report their own addresses, which must not direct probes to the local services of another machine. */
-  private static boolean isRoutable(InetAddress ip) {
-    return !ip.isLoopbackAddress() && !ip.isAnyLocalAddress() && !ip.isLinkLocalAddress() && !ip.isMulticastAddress();
   }
 }

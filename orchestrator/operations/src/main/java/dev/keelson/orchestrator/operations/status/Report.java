@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
 import dev.keelson.orchestrator.types.core.v1.NodeCondition;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.StreamSupport;
 
 /** The findings of {@code keelson status}, as the document that {@code -o json} prints. */
 public final class Report {
@@ -89,6 +91,9 @@ public final class Report {
         words.add("Fenced");
         fenced.add(name);
       }
+      if (NodeIps.isBehindNat(node)) {
+        words.add("BehindNAT");
+      }
       if (node.spec().unschedulable()) {
         words.add("SchedulingDisabled");
       }
@@ -117,6 +122,17 @@ public final class Report {
     }
     if (!strained.isEmpty()) {
       problem(Health.DEGRADED, subject(strained) + " short of memory, disk or process ids.");
+    }
+    checkNat(StreamSupport.stream(nodes.spliterator(), false).toList());
+  }
+
+  private void checkNat(List<Node> nodes) {
+    var cut = nodes.stream().filter(NodeIps::isBehindNat)
+        .filter(node -> nodes.stream().anyMatch(other -> ClusterNetwork.isCutByNat(node, other))).map(Node::name)
+        .toList();
+    if (!cut.isEmpty()) {
+      problem(Health.DEGRADED, subject(cut) + " behind NAT, which this pod network cannot cross; give the servers"
+          + " --pod-network=wireguard.");
     }
   }
 
