@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,7 +93,7 @@ public final class BalancerAddresses implements AutoCloseable {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
     started.silences.add(services.listen(started::note));
     started.silences.add(nodes.listen((before, after) -> {
-      if (!before.map(Shares::isReady).equals(after.map(Shares::isReady))) {
+      if (!before.map(Shares::inputs).equals(after.map(Shares::inputs))) {
         started.rounds.news();
       }
     }));
@@ -114,11 +113,12 @@ public final class BalancerAddresses implements AutoCloseable {
 
   /** The addresses that this node announces, each with its service. Also sets those that it probes. */
   private Map<String, Service> wanted() {
-    var alive = nodes.lister().all().stream().filter(Shares::isReady).map(Node::name).collect(Collectors.toSet());
+    var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
     var places = new HashMap<String, Integer>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
+        var alive = Shares.candidates(address, all);
         int place = Shares.line(address, service, services.slices(key), alive).indexOf(settings.nodeName());
         if (place > 0) {
           places.put(address, place);

@@ -1,5 +1,6 @@
 package dev.keelson.agent.network.balancer;
 
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
@@ -7,10 +8,14 @@ import dev.keelson.orchestrator.types.core.v1.ServiceType;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointConditions;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -65,7 +70,31 @@ final class Shares {
     return UUID.nameUUIDFromBytes((node + " " + address).getBytes(StandardCharsets.UTF_8));
   }
 
-  static boolean isReady(Node node) {
+  /**
+   * The ready nodes that may announce the address. Where NAT divides the cluster, these are the nodes on the side whose
+   * addresses are most like it, or on the servers' side if that does not decide.
+   */
+  static Set<String> candidates(String address, Collection<Node> nodes) {
+    var ip = InetAddress.ofLiteral(address);
+    var side = nodes.stream().noneMatch(NodeIps::isBehindNat) ? Optional.<InetAddress>empty()
+        : nodes.stream().max(Comparator.comparingInt((Node node) -> commonPrefixBytes(node, ip))
+            .thenComparing(node -> !NodeIps.isBehindNat(node)).thenComparing(Node::name)).flatMap(NodeIps::router);
+    return nodes.stream().filter(node -> isReady(node) && NodeIps.router(node).equals(side)).map(Node::name)
+        .collect(Collectors.toSet());
+  }
+
+  private static int commonPrefixBytes(Node node, InetAddress address) {
+    var bytes = address.getAddress();
+    return NodeIps.internal(node).stream().map(InetAddress::getAddress).filter(own -> own.length == bytes.length)
+        .mapToInt(own -> Arrays.mismatch(own, bytes)).max().orElse(0);
+  }
+
+  /** The fields of a node that {@link #candidates} reads. */
+  static List<Object> inputs(Node node) {
+    return List.of(isReady(node), NodeIps.router(node), NodeIps.internal(node));
+  }
+
+  private static boolean isReady(Node node) {
     return node.status().isTrue("Ready")
         && !node.metadata().labels().containsKey("node.kubernetes.io/exclude-from-external-load-balancers");
   }

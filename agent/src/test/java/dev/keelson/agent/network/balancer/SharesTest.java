@@ -1,0 +1,30 @@
+package dev.keelson.agent.network.balancer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.keelson.orchestrator.object.NodeIps;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeAddress;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SharesTest {
+  @ParameterizedTest
+  @CsvSource({"10.0.0.200, a b", "192.168.1.200, c d", "172.16.0.1, a b", "fd00::1, a b"})
+  void an_address_is_announced_on_its_own_side_of_nat(String address, String expected) {
+    var nodes = List.of(node("a", "10.0.0.1", ""), node("b", "10.0.1.1", ""), node("c", "192.168.1.2", "203.0.113.1"),
+        node("d", "192.168.1.3", "203.0.113.1"), node("e", "10.0.0.201", "203.0.113.2"));
+    assertEquals(expected, String.join(" ", new TreeSet<>(Shares.candidates(address, nodes))));
+  }
+
+  private static Node node(String name, String address, String router) {
+    var node = Node.create();
+    node.editMetadata().setName(name).editAnnotations().put(NodeIps.BEHIND_NAT, router);
+    node.editStatus().editAddresses().add(NodeAddress.empty().setType("InternalIP").setAddress(address));
+    node.editStatus().editConditions().add(NodeCondition.empty().setType("Ready").setStatus("True"));
+    return node;
+  }
+}
