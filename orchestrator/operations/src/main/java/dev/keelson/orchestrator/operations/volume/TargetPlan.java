@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Toleration;
 import dev.keelson.orchestrator.selector.NodeSelector;
@@ -44,6 +45,19 @@ record TargetPlan(String source, long bytes, List<Pod> pods) {
     return candidates.stream().filter(node -> obstacle(node).isEmpty()).findFirst().orElseThrow(() -> new IOException(
         (wanted.isEmpty() ? "no node can take the volume: " : "") + obstacle(candidates.getFirst()).orElseThrow()))
         .name();
+  }
+
+  /** The same for a move, in which the source connects to the target. */
+  String chooseReachable(List<Node> nodes, String wanted) throws IOException {
+    var router = nodes.stream().filter(node -> node.name().equals(source)).findAny().flatMap(NodeIps::router);
+    var hidden = nodes.stream().filter(node -> NodeIps.isBehindNat(node) && !NodeIps.router(node).equals(router))
+        .map(Node::name).toList();
+    var reachable = nodes.stream().filter(node -> !hidden.contains(node.name())).toList();
+    if (wanted.isEmpty() ? !hidden.isEmpty() && reachable.size() <= 1 : hidden.contains(wanted)) {
+      throw new IOException((wanted.isEmpty() ? "every other node" : "node " + wanted) + " is behind NAT, where node "
+          + source + " cannot connect to it; back the volume up, and restore it there");
+    }
+    return choose(reachable, wanted);
   }
 
   Optional<String> obstacle(Node node) {

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
@@ -100,10 +102,12 @@ final class TransferJobs {
   }
 
   private Peer peer(Transfer transfer) throws IOException {
-    var status = agents.client().get(Node.TYPE, ObjectKey.of(transfer.target())).status();
-    var address = status.addresses().stream().filter(each -> each.type().equals("InternalIP")).findFirst().orElseThrow(
+    var target = agents.client().get(Node.TYPE, ObjectKey.of(transfer.target()));
+    boolean leavesNat = !NodeIps.isBehindNat(target) && !NodeIps.external(target).isEmpty()
+        && agents.client().find(Node.TYPE, ObjectKey.of(transfer.source())).filter(NodeIps::isBehindNat).isPresent();
+    var address = (leavesNat ? NodeIps.external(target) : NodeIps.internal(target)).stream().findFirst().orElseThrow(
         () -> new IOException("node " + transfer.target() + " has no InternalIP; start its agent with --node-ip"));
-    int port = status.daemonEndpoints().kubeletEndpoint().port();
-    return new Peer(transfer.target(), address.address(), port == 0 ? AGENT_PORT : port, secret(transfer).token());
+    int port = target.status().daemonEndpoints().kubeletEndpoint().port();
+    return new Peer(transfer.target(), IpSyntax.text(address), port == 0 ? AGENT_PORT : port, secret(transfer).token());
   }
 }

@@ -72,7 +72,7 @@ public record Transfers(RestClient client) {
       throw new IOException("claim " + claim + " is already on node " + wanted + "; choose another node");
     }
     if (!due.isEmpty()) {
-      var target = choose(new TargetPlan(nodeOf(own), bytesToMove(due), group.pods()), wanted);
+      var target = new TargetPlan(nodeOf(own), bytesToMove(due), group.pods()).chooseReachable(nodes(wanted), wanted);
       for (var volume : due) {
         if (nodeOf(volume).equals(target)) {
           ids.remove(volume.name());
@@ -139,7 +139,8 @@ public record Transfers(RestClient client) {
     var group = ClaimGroup.of(client, into);
     // Only the repository knows how much a plain volume holds, so the agent checks that.
     var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods());
-    var target = choose(plan, node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node);
+    var wanted = node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node;
+    var target = plan.choose(nodes(wanted), wanted);
     var transfer = new Transfer(random(ID_BYTES), Kind.RESTORE, Phase.COPYING, plan.source(), target, from.volume(),
         snapshots, volume == null, version(), "", false);
     // With the labels, an operator would mistake a claim of another name for one of its own.
@@ -177,12 +178,12 @@ public record Transfers(RestClient client) {
         .orElse("");
   }
 
-  private String choose(TargetPlan plan, String wanted) throws IOException, InterruptedException {
+  private List<Node> nodes(String wanted) throws IOException, InterruptedException {
     var nodes = client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages());
     if (nodes.stream().anyMatch(node -> node.name().equals(wanted) && Agents.isUp(node))) {
       var _ = new Agents(client).inventory(wanted); // an old agent would otherwise be reported as having no room
     }
-    return plan.choose(nodes, wanted);
+    return nodes;
   }
 
   /** The store's current revision. That of the volume may be older than the last restore of the cluster. */
