@@ -409,6 +409,7 @@ final class NodeAgent {
       parts.add(follower);
       var _ = nodes.listen((_, after) -> after.ifPresent(follower::nodeChanged)); // ends with the informer
     }
+    parts.add(NodeAccess.tunnel(settings, credentials.listen()));
     LOG.info("Serving the kubelet API (logs, exec, metrics) on port {}", settings.port());
   }
 }
