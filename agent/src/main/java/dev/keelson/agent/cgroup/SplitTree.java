@@ -18,8 +18,8 @@ import java.util.Set;
  * @param places of each controller; some share one
  */
 record SplitTree(Map<String, Path> places) implements GroupTree {
-  /** What the kernel writes where there is no limit, rounded to whole pages. */
-  private static final long NO_MEMORY_LIMIT = Long.MAX_VALUE / 4_096 * 4_096;
+  /** What the kernel writes where there is no limit, rounded down to whole pages, which have up to 64 KB. */
+  private static final long NO_MEMORY_LIMIT = Long.MAX_VALUE / 65_536 * 65_536;
 
   SplitTree {
     places = Map.copyOf(places);

@@ -45,6 +45,9 @@ final class UsageTest {
     assertEquals(Optional.of(EXPECTED), tree.usage("g"));
     assertEquals(new Transfers(4_100, 1, 2, 1), tree.transfers("g"));
     assertEquals(Optional.empty(), tree.usage("missing"));
+
+    write("memory/g/memory.limit_in_bytes", "9223372036854759424");
+    assertEquals(Optional.of(EXPECTED), tree.usage("g"), "no limit, with pages of 16 KB");
   }
 
   @Test
