@@ -14,9 +14,15 @@ public final class ImageSettings {
   private static final String CREATED = "1970-01-01T00:00:00Z";
 
   private final ObjectNode settings = Json.object();
+  private String architecture = Image.architecture();
 
   public ImageSettings() {
     env("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  }
+
+  public ImageSettings platform(Target target) {
+    architecture = target.architecture();
+    return this;
   }
 
   public ImageSettings env(String assignment) {
@@ -62,7 +68,7 @@ public final class ImageSettings {
   }
 
   public Image build(List<Layer> layers, Scratch scratch) throws IOException {
-    var config = Json.object().put("architecture", Image.architecture()).put("os", "linux");
+    var config = Json.object().put("architecture", architecture).put("os", "linux");
     config.set("config", settings);
     var diffIds = config.putObject("rootfs").put("type", "layers").putArray("diff_ids");
     layers.forEach(layer -> diffIds.add(layer.diffId()));

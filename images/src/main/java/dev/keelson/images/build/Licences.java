@@ -24,27 +24,32 @@ public final class Licences {
    * @return false if this machine has no dpkg, or no package owns any of the files
    */
   public static boolean add(RootDirectory root, Collection<Path> files) throws IOException {
-    var packages = Machine.program("dpkg-query").isPresent() ? owners(files) : List.<String>of();
+    var system = root.system();
+    var packages = Machine.program("dpkg-query").isPresent() ? owners(system, files) : List.<String>of();
     if (packages.isEmpty()) {
       return false;
     }
     var notices = packages.stream().map(name -> Path.of("/usr/share/doc", name, "copyright"));
-    root.copyInPlace(notices.filter(Files::exists).toList());
-    if (Files.isDirectory(TEXTS)) {
+    root.copyInPlace(notices.filter(notice -> Files.exists(system.file(notice.toString()))).toList());
+    if (Files.isDirectory(system.file(TEXTS.toString()))) {
       root.copyInPlace(List.of(TEXTS));
     }
-    var query = new ArrayList<>(List.of("dpkg-query", "--show",
+    var query = new ArrayList<>(List.of("dpkg-query", database(system), "--show",
         "--showformat=${Package} ${Version}, built from ${source:Package} ${source:Version}\\n"));
     query.addAll(packages);
     root.text("/usr/share/doc/packages.txt", RootDirectory.DATA, Machine.run(query).output());
     return true;
   }
 
-  private static List<String> owners(Collection<Path> files) throws IOException {
-    var query = new ArrayList<>(List.of("dpkg-query", "--search"));
+  private static String database(Target system) {
+    return "--admindir=" + system.file("/var/lib/dpkg");
+  }
+
+  private static List<String> owners(Target system, Collection<Path> files) throws IOException {
+    var query = new ArrayList<>(List.of("dpkg-query", database(system), "--search"));
     for (var file : files) {
       // dpkg knows a file by the path in its package, with or without /usr.
-      var path = file.toRealPath().toString();
+      var path = system.pathOf(file.toRealPath());
       query.addAll(List.of(path, path.replaceFirst("^/usr/", "/")));
     }
     var packages = new TreeSet<String>();

@@ -34,9 +34,12 @@ public final class Machine {
   public static SortedSet<Path> libraries(Collection<Path> files) throws IOException {
     var command = new ArrayList<>(List.of("ldd"));
     files.forEach(file -> command.add(file.toString()));
+    return librariesIn(run(command).output());
+  }
+
+  static SortedSet<Path> librariesIn(String listing) {
     var libraries = new TreeSet<Path>();
-    LIBRARY.matcher(run(command).output()).results()
-        .forEach(line -> libraries.add(Path.of(line.group(1)).normalize()));
+    LIBRARY.matcher(listing).results().forEach(line -> libraries.add(Path.of(line.group(1)).normalize()));
     return libraries;
   }
 

@@ -43,10 +43,24 @@ public final class RootDirectory {
 
   private final SortedMap<String, Entry> entries = new TreeMap<>();
   private final SortedSet<Path> sources = new TreeSet<>();
+  private final Target system;
+
+  public RootDirectory() {
+    this(Target.HOST);
+  }
+
+  private RootDirectory(Target system) {
+    this.system = system;
+  }
 
   /** The directories of a Debian system, in which /bin and /lib are links into /usr. */
   public static RootDirectory debian() {
-    var root = new RootDirectory();
+    return debian(Target.HOST);
+  }
+
+  /** Libraries and other files that are copied in place come from this system. */
+  public static RootDirectory debian(Target system) {
+    var root = new RootDirectory(system);
     List.of("/dev", "/etc", "/proc", "/root", "/run", "/sys").forEach(root::directory);
     LINKED_TO_USR.forEach(name -> root.directory("/usr/" + name).link("/" + name, "usr/" + name));
     return root.directory("/tmp", WRITABLE_BY_ALL).link("/var/run", "../run");
@@ -86,7 +100,7 @@ public final class RootDirectory {
 
   /** Copies a program and its shared libraries. */
   public RootDirectory program(String path, Path source) throws IOException {
-    return copy(path, source).copyInPlace(Machine.libraries(List.of(source)));
+    return copy(path, source).copyInPlace(system.libraries(List.of(source)));
   }
 
   /** Copies a program, without its libraries, that may listen on ports below 1024 whichever user runs it. */
@@ -95,17 +109,17 @@ public final class RootDirectory {
     return add(path, (tar, name) -> tar.file(name, PROGRAM, source, Map.of("security.capability", NET_BIND_SERVICE)));
   }
 
-  /** Copies files to the paths that they have on this machine. */
+  /** Copies files of the system to the paths that they have there. */
   public RootDirectory copyInPlace(Collection<Path> files) throws IOException {
     for (var file : files) {
-      copy(file.toString(), file);
+      copy(file.toString(), system.file(file.toString()));
     }
     return this;
   }
 
   /** Adds busybox, and a link in /bin for each of its commands. */
   public RootDirectory busybox(Path busybox) throws IOException {
-    var commands = Machine.run(List.of(busybox.toString(), "--list"));
+    var commands = system.run(busybox.toString(), "--list");
     if (commands.status() != 0) {
       throw new IOException(busybox + " --list failed: " + commands.output().strip());
     }
@@ -116,6 +130,10 @@ public final class RootDirectory {
   /** The files of this machine that were copied. */
   public List<Path> sources() {
     return List.copyOf(sources);
+  }
+
+  Target system() {
+    return system;
   }
 
   private RootDirectory add(String path, Entry entry) {

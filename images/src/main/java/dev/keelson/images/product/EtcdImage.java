@@ -7,8 +7,8 @@ import dev.keelson.base.UserError;
 import dev.keelson.images.build.ImageSettings;
 import dev.keelson.images.build.Layer;
 import dev.keelson.images.build.Licences;
-import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.RootDirectory;
+import dev.keelson.images.build.Target;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Scratch;
 import java.io.IOException;
@@ -37,15 +37,17 @@ final class EtcdImage {
   private static final Pattern NOT_FOR_SERVERS = Pattern.compile("src\\.zip|ct\\.sym|classes_nocoops.*|lib("
       + "atk-wrapper|awt.*|fontmanager|freetype|javajpeg|jawt|jsound|lcms|mlib_image|splashscreen|j2pcsc|sctp)\\.so");
 
+  private final Target target;
   private final Path tree;
   private final Path javaHome;
   private final Scratch scratch;
 
   /** The Java is the tree's own runtime, or a JDK. */
-  EtcdImage(Path tree, Path javaHome, Scratch scratch) throws IOException {
+  EtcdImage(Target target, Path tree, Path javaHome, Scratch scratch) throws IOException {
     if (!Files.isExecutable(javaHome.resolve("bin/java"))) {
       throw new UserError(javaHome + " has no bin/java: build the etcd image from the tree of a package");
     }
+    this.target = target;
     this.tree = tree.toRealPath();
     this.javaHome = javaHome.toRealPath();
     this.scratch = scratch;
@@ -61,7 +63,8 @@ final class EtcdImage {
   }
 
   Image build(String version) throws IOException {
-    return settings().label("org.opencontainers.image.version", version).build(layers(true), scratch);
+    return settings().platform(target).label("org.opencontainers.image.version", version)
+        .build(layers(true), scratch);
   }
 
   /** An image that is distributed needs the licence notices of the system's packages. */
@@ -92,18 +95,18 @@ final class EtcdImage {
 
   /** A shell for the launchers, and the libraries that the binaries load. */
   private Layer system(List<Path> binaries, boolean isDistributed) throws IOException {
-    var busybox = Machine.program("busybox").orElseThrow(
+    var busybox = target.program("busybox").orElseThrow(
         () -> new UserError("the etcd image needs a shell: install the package busybox-static"));
-    var libraries = Machine.libraries(binaries).stream()
+    var libraries = target.libraries(binaries).stream()
         .filter(library -> !library.startsWith(tree) && !library.startsWith(javaHome)).toList();
-    var root = RootDirectory.debian().busybox(busybox).copyInPlace(libraries)
+    var root = RootDirectory.debian(target).busybox(busybox).copyInPlace(libraries)
         .directory("/var/etcd", RootDirectory.WRITABLE_BY_ALL).directory("/var/lib/etcd", RootDirectory.WRITABLE_BY_ALL)
         .text("/etc/nsswitch.conf", RootDirectory.DATA, "passwd: files\ngroup: files\nhosts: files dns\n")
         .text("/etc/passwd", RootDirectory.DATA, "root:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n")
         .text("/etc/group", RootDirectory.DATA, "root:x:0:\nnogroup:x:65534:\n");
     // The launchers select this locale. Without it, Java refuses paths that are not ASCII.
-    root.copyInPlace(Stream.of("/usr/lib/locale/C.utf8", "/usr/lib/locale/C.UTF-8").map(Path::of)
-        .filter(Files::isDirectory).toList());
+    root.copyInPlace(Stream.of("/usr/lib/locale/C.utf8", "/usr/lib/locale/C.UTF-8")
+        .filter(locale -> Files.isDirectory(target.file(locale))).map(Path::of).toList());
     if (isDistributed && !Licences.add(root, root.sources())) {
       System.err.println("warning: the etcd image has no licence notices for busybox and the system libraries, because"
           + " dpkg finds no package for them");
@@ -130,7 +133,7 @@ final class EtcdImage {
       }
     }
     for (var file : list(tree.resolve("lib/native"))) {
-      if (isForThisMachine(file.getFileName().toString())) {
+      if (isForTheTarget(file.getFileName().toString())) {
         copy(root, file);
       }
     }
@@ -145,7 +148,7 @@ final class EtcdImage {
     try (var zip = new ZipFile(jar.toFile())) {
       for (var entry : zip.stream().toList()) {
         var name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
-        if (name.endsWith(".so") && isForThisMachine(name)) {
+        if (name.endsWith(".so") && isForTheTarget(name)) {
           try (var content = zip.getInputStream(entry)) {
             Files.copy(content, scratch.file(name));
           }
@@ -156,11 +159,11 @@ final class EtcdImage {
   }
 
   /** Libraries spell architectures in several ways; RocksDB's "linux64" is x86-64. */
-  private static boolean isForThisMachine(String name) {
-    return name.matches(switch (Image.architecture()) {
+  private boolean isForTheTarget(String name) {
+    return name.matches(switch (target.architecture()) {
       case "amd64" -> ".*(x86_64|linux64).*";
       case "arm64" -> ".*aarch_?64.*";
-      default -> ".*" + Image.architecture() + ".*";
+      default -> ".*" + target.architecture() + ".*";
     });
   }
 

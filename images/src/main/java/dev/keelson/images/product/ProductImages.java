@@ -2,6 +2,7 @@ package dev.keelson.images.product;
 
 import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.build.Target;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
 import java.io.IOException;
@@ -14,13 +15,14 @@ public final class ProductImages {
 
   public static void main(String[] args) throws IOException {
     try {
-      if (args.length != 3 && args.length != 4) {
-        throw new UserError("expected the arguments TREE VERSION PAUSE.c [ETCD-ARCHIVE]");
+      if (args.length < 3 || args.length > 5) {
+        throw new UserError("expected the arguments TREE VERSION PAUSE.c [ETCD-ARCHIVE [ARM64-SYSTEM]]");
       }
       var tree = Path.of(args[0]);
-      writePause(Path.of(args[2]), tree.resolve("share/images/pause.tar"));
-      if (args.length == 4) {
-        writeEtcd(tree, args[1], Path.of(args[3]));
+      var target = args.length == 5 ? Target.arm64(Path.of(args[4]).toRealPath()) : Target.HOST;
+      writePause(target, Path.of(args[2]), tree.resolve("share/images/pause.tar"));
+      if (args.length >= 4) {
+        writeEtcd(target, tree, args[1], Path.of(args[3]));
       }
     } catch (UserError wrong) {
       System.err.println("images: " + wrong.getMessage());
@@ -28,17 +30,17 @@ public final class ProductImages {
     }
   }
 
-  static void writePause(Path source, Path archive) throws IOException {
+  static void writePause(Target target, Path source, Path archive) throws IOException {
     try (var scratch = Scratch.temporary()) {
-      ArchiveWriter.write(Map.of(PauseImage.NAME, PauseImage.build(source, scratch)), archive);
+      ArchiveWriter.write(Map.of(PauseImage.NAME, PauseImage.build(target, source, scratch)), archive);
     }
   }
 
-  static void writeEtcd(Path tree, String version, Path archive) throws IOException {
+  static void writeEtcd(Target target, Path tree, String version, Path archive) throws IOException {
     // Debian's versions may contain ~ and +, which tags may not.
     var name = new ImageName("keelson.dev", "etcd", version.replaceAll("[^\\w.-]", "-"));
     try (var scratch = Scratch.temporary()) {
-      var image = new EtcdImage(tree, tree.resolve("runtime"), scratch).build(version);
+      var image = new EtcdImage(target, tree, tree.resolve("runtime"), scratch).build(version);
       ArchiveWriter.write(Map.of(name, image), archive);
     }
   }

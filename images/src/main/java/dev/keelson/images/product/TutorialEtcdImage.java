@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.RootDirectory;
+import dev.keelson.images.build.Target;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
@@ -31,7 +32,7 @@ public final class TutorialEtcdImage {
     try (var apk = requireNonNull(TutorialEtcdImage.class.getResourceAsStream("apk"))) {
       tools.text("/sbin/apk", RootDirectory.PROGRAM, new String(apk.readAllBytes(), UTF_8));
     }
-    var layers = new ArrayList<>(new EtcdImage(tree, javaHome, scratch).layers(false));
+    var layers = new ArrayList<>(new EtcdImage(Target.HOST, tree, javaHome, scratch).layers(false));
     layers.add(tools.toLayer(scratch));
     return EtcdImage.settings().env("ETCDCTL_API=2")
         .label("org.opencontainers.image.description", "A stand-in: Keelson's store instead of etcd")

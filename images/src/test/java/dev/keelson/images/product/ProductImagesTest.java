@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.Target;
 import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
@@ -38,8 +39,8 @@ final class ProductImagesTest {
   @Test
   void the_pause_image_is_reproducible_and_does_not_run_as_root() throws IOException {
     assumeTrue(Machine.program("cc").isPresent(), "needs a C compiler");
-    ProductImages.writePause(PAUSE, directory.resolve("first.tar"));
-    ProductImages.writePause(PAUSE, directory.resolve("second.tar"));
+    ProductImages.writePause(Target.HOST, PAUSE, directory.resolve("first.tar"));
+    ProductImages.writePause(Target.HOST, PAUSE, directory.resolve("second.tar"));
     assertArrayEquals(
         Files.readAllBytes(directory.resolve("first.tar")), Files.readAllBytes(directory.resolve("second.tar")));
     var image = read(directory.resolve("first.tar"), PauseImage.NAME);
@@ -52,7 +53,7 @@ final class ProductImagesTest {
   @Timeout(120)
   void pause_reaps_its_children_and_exits_at_sigterm() throws IOException, InterruptedException {
     assumeTrue(Machine.program("cc").isPresent(), "needs a C compiler");
-    var program = PauseImage.compile(PAUSE, directory.resolve("pause"));
+    var program = PauseImage.compile(Target.HOST, PAUSE, directory.resolve("pause"));
     assertEquals(List.of(), List.copyOf(Machine.libraries(List.of(program))));
     // The shell leaves a child to the program that replaces it. The child exits once that has happened.
     var pause = new ProcessBuilder("sh", "-c",
@@ -81,7 +82,7 @@ final class ProductImagesTest {
       Files.createDirectories(file.getParent());
       assertTrue(Files.createFile(file).toFile().setExecutable(true));
     }
-    ProductImages.writeEtcd(tree, "1.0~rc1", directory.resolve("etcd.tar"));
+    ProductImages.writeEtcd(Target.HOST, tree, "1.0~rc1", directory.resolve("etcd.tar"));
 
     var image = read(directory.resolve("etcd.tar"), ImageName.of("keelson.dev/etcd:1.0-rc1"));
     var files = TestImages.files(image.layers());
