@@ -52,40 +52,6 @@ unpack_conda() {
     loader=$(ldd /bin/sh | awk '/ld-linux/ { print $1 }') && install -D "$loader" "root/usr$loader"
 }
 
-# private_apt ARGUMENT...: apt-get with its state in the current directory. It verifies packages as usual.
-private_apt() {
-  apt-get -q -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::Cache=$PWD" \
-    -o "Dir::State::Lists=$PWD/lists" -o Dir::State::status=/dev/null -o Acquire::Languages=none "$@"
-}
-
-# update_private_apt SUITE TYPE...: a type is deb or deb-src.
-update_private_apt() {
-  local mirror type
-  mirror=$(debian_mirror) || { echo "apt has no source for Debian's archive on this machine" && return 1; }
-  for type in "${@:2}"; do
-    echo "$type [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $1 main"
-  done >sources.list
-  mkdir -p lists/partial && private_apt update --error-on=any
-}
-
-# unpack_debian SUITE PACKAGE...: also unpacks their libraries.
-unpack_debian() {
-  local suite=$1 libraries package
-  shift
-  update_private_apt "$suite" deb && private_apt install --simulate --no-install-recommends "$@" >plan || return
-  mapfile -t libraries < <(awk '$1 == "Inst" && $2 ~ /^z?lib/ { print $2 }' plan)
-  private_apt download "$@" "${libraries[@]}" || return
-  for package in ./*.deb; do dpkg-deb -x "$package" root || return; done
-  rm -rf root/usr/share/{locale,man} root/usr/lib/*/gconv
-}
-
-# The mirror from which this machine installs its own release of Debian.
-debian_mirror() {
-  # shellcheck disable=SC2016 # a field of apt's format
-  apt-get indextargets --no-release-info --format '$(REPO_URI)' 'Component: main' \
-    "Release: $(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" | grep '/debian/$' | sed -n 1p | grep .
-}
-
 # pack_image REPOSITORY:TAG: adds busybox to ./root, and writes the image in the directory layout of docker-registry.
 pack_image() {
   local repository=repositories/${1%:*} name layer config manifest type=application/vnd.oci.image

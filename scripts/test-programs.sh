@@ -33,7 +33,10 @@ need_programs() {
       ((EUID != 0)) || need_prometheus_image || say "the tutorial that enables monitoring will fail"
       ;;
     console) ((EUID != 0)) || need_addon_images || say "the tests of these add-ons will fail" ;;
+    arm) need_arm64_tools ;;
     machines)
+      need_arm64_tools
+      need_as_root qemu-system-aarch64:qemu-system-arm depmod:kmod xz:xz-utils
       need_as_root /lib/systemd/systemd:systemd qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap \
         ssh:openssh-client dnsmasq:dnsmasq-base "${debian_keyring:?}"
       ;;

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Builds PRODUCT/lib/native/keelson-guard, without which a node refuses fenced pods. As in quick.sh, a failure fails
-# the build only with CI=true. Packages require the program.
+# the build only with CI=true. Packages require the program. A second argument names a cross compiler.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
 
 program=${1:?}/lib/native/keelson-guard
-compiler=$(command -v cc || command -v gcc || command -v clang || echo cc)
+compiler=${2:-$(command -v cc || command -v gcc || command -v clang || echo cc)}
 
 mkdir -p "${program%/*}"
 rm -f "$program"

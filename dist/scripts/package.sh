@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# package.sh PRODUCT DIRECTORY: writes the .deb, the .tar.gz and the etcd image of a built product, and prints their paths.
+# package.sh PRODUCT DIRECTORY [ARCHITECTURE]: writes the .deb, the .tar.gz and the etcd image of a built product, and
+# prints their paths.
 # Needs a JDK 25 (KEELSON_JAVA_HOME), dpkg-deb, a C compiler and a static busybox; not root. The same product and tools
-# give the same bytes.
+# give the same bytes. For arm64 on amd64, it also needs apt, a cross compiler and qemu-user.
 set -euo pipefail
 shopt -s inherit_errexit
 export LC_ALL=C.UTF-8 TZ=UTC
@@ -12,7 +13,7 @@ die() {
   exit 1
 }
 
-(($# == 2)) || die "usage: package.sh PRODUCT DIRECTORY"
+(($# == 2 || $# == 3)) || die "usage: package.sh PRODUCT DIRECTORY [ARCHITECTURE]"
 [[ -x $1/bin/keelson ]] || die "$1 is not a built product; run ./dev build"
 [[ -x $1/lib/native/keelson-guard ]] || die "$1 has no guard; install gcc and libc6-dev, and run ./dev build"
 home=$(readlink -f "$1")
@@ -28,9 +29,23 @@ find_java package.sh
 command -v dpkg-deb >/dev/null || die "dpkg-deb is missing; install the package dpkg"
 
 case $(uname -m) in
-  x86_64) architecture=amd64 foreign=(librocksdbjni-linux-aarch64.so) ;;
-  aarch64) architecture=arm64 foreign=(librocksdbjni-linux64.so) ;;
+  x86_64) host=amd64 ;;
+  aarch64) host=arm64 ;;
   *) die "unsupported architecture $(uname -m); packages can be built for x86_64 and aarch64" ;;
+esac
+architecture=${3:-$host}
+system='' emulator=() # set in a cross build
+readonly cross_compiler=aarch64-linux-gnu-gcc
+case $host:$architecture in
+  amd64:amd64) foreign=(librocksdbjni-linux-aarch64.so) ;;
+  arm64:arm64) foreign=(librocksdbjni-linux64.so) ;;
+  amd64:arm64)
+    hash $cross_compiler qemu-aarch64 || die "install the packages gcc-aarch64-linux-gnu, libc6-dev-arm64-cross and qemu-user"
+    foreign=(librocksdbjni-linux64.so etcdctl-quick-x86_64)
+    system=$(dist/scripts/arm64-system.sh)
+    emulator=(qemu-aarch64 -cpu cortex-a72 -L "$system")
+    ;;
+  *) die "cannot build packages for '$architecture' on $host; amd64 builds for amd64 and arm64, and arm64 for itself" ;;
 esac
 
 # The date of all files is that of the files in the jars.
@@ -40,14 +55,18 @@ export SOURCE_DATE_EPOCH
 work=$(mktemp -d "$output/.work.XXXXXX")
 trap 'wait; rm -rf "$work"' EXIT
 tree=$work/keelson
+java_options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$tree/lib/*")
+
+# The tree's programs run on its own runtime, unless that would have to be emulated.
+host_runtime=$tree/runtime
+[[ -z $system ]] || host_runtime=$java_home
 
 run_class() {
-  "$tree/runtime/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$tree/lib/*" "$@"
+  "$host_runtime/bin/java" "${java_options[@]}" "$@"
 }
 
-# A program of the tree, with the tree's runtime.
 run_program() {
-  env -i PATH="$PATH" "$tree/bin/$1" "${@:2}"
+  env -i PATH="$PATH" KEELSON_JAVA_HOME="$host_runtime" "$tree/bin/$1" "${@:2}"
 }
 
 # AOT caches stay behind: they are trained on the machine that uses them.
@@ -56,13 +75,19 @@ copy_programs() {
   install -m 644 "$home/LICENSE" "$tree"
   install -m 755 "$home"/bin/* "$tree/bin"
   install -m 644 "$home"/lib/*.jar "$home/lib/java.sh" "$tree/lib"
-  install -m 755 "$home/lib/train.sh" $sources/system.sh "$tree/lib"
+  install -m 755 "$home/lib/train.sh" $sources/{system,upgrade}.sh "$tree/lib"
+  install -m 644 $sources/upgrade-{deb,archive}.sh "$tree/lib"
   install -m 644 "$home/lib/lab/bashrc" "$tree/lib/lab"
   install -m 755 "$home"/lib/lab/bin/* "$tree/lib/lab/bin"
   cp "$home"/lib/native/* "$tree/lib/native"
   chmod 644 "$tree"/lib/native/*.so
   (cd "$tree/lib/native" && rm -f "${foreign[@]}")
   install -m 644 dist/src/main/systemd/* $sources/keelson-etcd.default "$tree/share/systemd"
+}
+
+cross_compile() {
+  CI=true dist/scripts/guard.sh "$tree" $cross_compiler
+  CI=true dist/scripts/quick.sh "$tree" $cross_compiler aarch64
 }
 
 # help_page PROGRAM SUMMARY: etcd's programs are not picocli commands, so their man pages are their help texts.
@@ -110,11 +135,19 @@ lay_out_deb() {
   ln -s ../keelson-aot.service "$usr/lib/systemd/system/multi-user.target.wants"
   mv "$share/systemd/keelson-etcd.default" "$1/etc/default/keelson-etcd"
   install -D -m 644 $sources/needrestart.conf "$1/etc/needrestart/conf.d/keelson.conf"
+  # upgrade-deb.sh rebuilds the package from the installed files, and needs the conffiles as they were shipped.
+  cp -a "$1/etc" "$share/etc"
   rmdir "$share"/{zsh,systemd}
   install -m 644 "$share"/doc/* $sources/debian/copyright "$usr/share/doc/keelson"
   printf 'keelson (%s) unstable; urgency=medium\n\n  * Keelson %s.\n\n -- %s  %s\n' "$version" "$version" \
     "$(sed -n 's/^Maintainer: //p' $sources/debian/control)" "$(date -R -d "@$SOURCE_DATE_EPOCH")" |
     gzip -9n >"$usr/share/doc/keelson/changelog.gz"
+}
+
+# The newest version of glibc that a binary of the tree refers to. Keelson supports none before 2.34.
+glibc_needed() {
+  { echo 2.34 && LC_ALL=C grep -rhaoP --exclude=modules --exclude='*.jsa' 'GLIBC_\K2\.\d+' "$tree"/{runtime,lib/native}; } |
+    sort --version-sort | tail -n 1
 }
 
 write_deb() {
@@ -124,6 +157,7 @@ write_deb() {
   # Some JDKs bring their own zlib, others use the system's.
   ! grep -q 'libz\.so\.1' "$tree/runtime/lib/libzip.so" || libraries=', zlib1g'
   sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@RUNTIME_DEPENDS@/$libraries/
+    s/libc6 ([^)]*)/libc6 (>= $(glibc_needed))/
     s/@SIZE@/$(find "$root" -type f -printf '%s\n' | awk '{ kb += int(($1 + 1023) / 1024) } END { print kb }')/" \
     $sources/debian/control >"$control/control"
   for script in postinst prerm postrm; do
@@ -141,7 +175,8 @@ write_deb() {
 }
 
 copy_programs
-dist/scripts/runtime.sh "$java_home" "$tree/runtime"
+[[ -z $system ]] || cross_compile
+dist/scripts/runtime.sh "$java_home" "$tree/runtime" ${system:+"$system/jmods"} "${emulator[@]}"
 version=$(run_program keelson --version | sed -n 's/^keelson \([0-9][^ ,]*\).*/\1/p')
 [[ -n $version ]] || die "keelson --version prints no version"
 name=keelson_${version}_$architecture
@@ -150,8 +185,11 @@ date=$(date -d "@$SOURCE_DATE_EPOCH" +%F)
 
 write_manual &
 manual=$!
-run_class dev.keelson.dist.manual.Notices "$tree" $sources >"$tree/share/doc/THIRD-PARTY-NOTICES"
-run_class dev.keelson.images.product.ProductImages "$tree" "$version" images/src/main/c/pause.c "$work/$image" >&2
+# The notices name the version of the Java that writes them.
+"${emulator[@]}" "$tree/runtime/bin/java" "${java_options[@]}" dev.keelson.dist.manual.Notices "$tree" $sources \
+  >"$tree/share/doc/THIRD-PARTY-NOTICES"
+run_class dev.keelson.images.product.ProductImages "$tree" "$version" images/src/main/c/pause.c "$work/$image" \
+  ${system:+"$system"} >&2
 wait $manual
 
 write_tar &
@@ -159,7 +197,7 @@ tar=$!
 write_deb
 wait $tar
 
-rm -f "$output"/keelson_*.{deb,tar.gz} "$output"/keelson-etcd_*.oci.tar
+rm -f "$output"/keelson_*_"$architecture".{deb,tar.gz} "$output"/keelson-etcd_*_"$architecture".oci.tar
 for file in "$name.deb" "$name.tar.gz" "$image"; do
   mv "$work/$file" "$output"
   echo "$output/$file"

@@ -1,4 +1,5 @@
 #!/usr/bin/env bash
+# quick.sh PRODUCT [CROSS-COMPILER MACHINE]
 # Builds PRODUCT/lib/native/etcdctl-quick-MACHINE, which runs etcdctl's most frequent commands without Java.
 # The program is optional: without it, etcdctl starts Java for every command. A compiler warning or error therefore
 # fails the build only with CI=true, so that a new warning in a user's compiler does not prevent a build.
@@ -6,8 +7,8 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
 
 sources=etcdctl-compat/src/main/c
-program=$1/lib/native/etcdctl-quick-$(uname -m)
-compiler=$(command -v cc || command -v gcc || command -v clang || true)
+program=$1/lib/native/etcdctl-quick-${3:-$(uname -m)}
+compiler=${2:-$(command -v cc || command -v gcc || command -v clang || true)}
 
 compile() {
   "$compiler" -std=c11 -O2 -s -Wall -Wextra -Werror -fstack-protector-strong -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2 \

@@ -1,9 +1,12 @@
 #!/usr/bin/env bash
-# runtime.sh JDK DIRECTORY: creates the Java runtime of the packages.
+# runtime.sh JDK DIRECTORY [JMODS EMULATOR...]: creates the Java runtime of the packages, from the JDK's own modules or
+# from those of another architecture.
 set -euo pipefail
 
 jdk=$1
 runtime=$2
+jmods=${3:-}
+emulator=("${@:4}")
 
 # PackagesIT compares this list with what Keelson's classes use. Besides those: java.sql and java.xml for libraries,
 # jdk.naming.dns for SRV discovery, jdk.jcmd and jdk.jfr for diagnosis.
@@ -12,6 +15,7 @@ modules+=,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.un
 
 # Not compressed: the packages are, and classes load faster. Line numbers stay, for stack traces.
 "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --add-modules $modules --no-header-files --no-man-pages \
+  ${jmods:+--module-path "$jmods"} --exclude-files='**.debuginfo' \
   --add-options='-Djavax.net.ssl.trustStore=NONE -Djavax.net.ssl.trustStoreType=SystemRoots' --output "$runtime"
 chmod -R u+w "$runtime"
 
@@ -24,6 +28,6 @@ echo "security.provider.$((providers + 1))=dev.keelson.base.SystemRoots" >>"$sec
 # Archives of the JDK's own classes, for starts without an AOT cache. They hold no machine code. The programs in bin/ use
 # compact object headers; the hub of a local cluster does not.
 for headers in + -; do
-  "$runtime/bin/java" -Xshare:dump -Xms128m -Xmx128m -XX:+UseG1GC -XX:-UsePerfData \
+  "${emulator[@]}" "$runtime/bin/java" -Xshare:dump -Xms128m -Xmx128m -XX:+UseG1GC -XX:-UsePerfData \
     -XX:${headers}UseCompactObjectHeaders >/dev/null
 done
