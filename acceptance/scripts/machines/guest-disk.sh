@@ -3,32 +3,46 @@
 # It is a minimal Debian 13 with systemd, sshd, curl and NEEDS, which is written like a Depends field. So a program
 # that Keelson needs and its package does not name is missing in the guest. Each PACKAGE is installed too, with its
 # services disabled; such a disk also has the containerd of Debian's unstable, as a file in /opt/unstable.
+# KEELSON_GUEST_ARCH=arm64 builds the disk of an arm64 guest.
 set -euo pipefail
 directory=$(realpath -m "$1") needs=$2 others=("${@:3}")
 root=$directory/root
-state=$({ cat "$0" && echo "${*:2}"; } | sha256sum)
+readonly architecture=${KEELSON_GUEST_ARCH:-amd64} system=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl
+arm_root=$(dirname "$(readlink -f "$0")")/guest-arm64.sh
+state=$({ cat "$0" "$arm_root" && echo "$architecture ${*:2}"; } | sha256sum)
 exec 9>"$directory.lock" && flock 9 # test classes that share a disk run side by side
 [[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
+
+install_system() {
+  # shellcheck disable=SC2016 # the hook's variables
+  export INSTALL_OTHERS='
+    sed -n "s/ trixie main/ unstable main/p" /etc/apt/sources.list >/etc/apt/sources.list.d/unstable.list
+    mkdir /opt/unstable; cd /opt/unstable; apt-get update -qq; apt-get download -qq containerd/unstable
+    rm /etc/apt/sources.list.d/unstable.list; apt-get update -qq
+    enabled() { find /etc/systemd/system -path "*.wants/*" -printf "%f\n" | sort -u; }
+    before=$(enabled)
+    apt-get install -qq $OTHERS
+    enabled | grep -vxF "$before" | xargs systemctl --quiet disable'
+  apt-config dump Acquire::http Acquire::Check-Valid-Until >"$directory/apt.conf" # how this machine reaches its mirror
+  # shellcheck disable=SC2016
+  NEEDS=$needs OTHERS=${others[*]} unshare --mount mmdebstrap --quiet --variant=apt --aptopt="$directory/apt.conf" \
+    --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
+    --include=$system,linux-image-cloud-amd64 \
+    --customize-hook='chroot "$1" apt-get satisfy -qq "$NEEDS" >/dev/null' \
+    --customize-hook='[ -z "$OTHERS" ] || chroot "$1" sh -ec "$INSTALL_OTHERS" >/dev/null' trixie "$root"
+  cp "$root"/boot/initrd.img-* "$directory/initrd"
+}
 
 echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
 rm -rf --one-file-system "$directory"
 mkdir -p "$directory"
-# shellcheck disable=SC2016 # the hook's variables
-export INSTALL_OTHERS='
-  sed -n "s/ trixie main/ unstable main/p" /etc/apt/sources.list >/etc/apt/sources.list.d/unstable.list
-  mkdir /opt/unstable; cd /opt/unstable; apt-get update -qq; apt-get download -qq containerd/unstable
-  rm /etc/apt/sources.list.d/unstable.list; apt-get update -qq
-  enabled() { find /etc/systemd/system -path "*.wants/*" -printf "%f\n" | sort -u; }
-  before=$(enabled)
-  apt-get install -qq $OTHERS
-  enabled | grep -vxF "$before" | xargs systemctl --quiet disable'
-apt-config dump Acquire::http Acquire::Check-Valid-Until >"$directory/apt.conf" # how this machine reaches its mirror
-# shellcheck disable=SC2016
-NEEDS=$needs OTHERS=${others[*]} unshare --mount mmdebstrap --quiet --variant=apt --aptopt="$directory/apt.conf" \
-  --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
-  --include=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl,linux-image-cloud-amd64 \
-  --customize-hook='chroot "$1" apt-get satisfy -qq "$NEEDS" >/dev/null' \
-  --customize-hook='[ -z "$OTHERS" ] || chroot "$1" sh -ec "$INSTALL_OTHERS" >/dev/null' trixie "$root"
+if [[ $architecture == arm64 ]]; then
+  ((${#others[@]} == 0)) || { echo "an arm64 guest cannot have further packages: ${others[*]}" >&2 && exit 1; }
+  "$arm_root" "$directory" "$system,$needs"
+else
+  install_system
+fi
+echo "$architecture" >"$directory/architecture"
 
 ssh-keygen -q -t ed25519 -N '' -C guest -f "$directory/key"
 install -D -m 600 "$directory/key.pub" "$root/root/.ssh/authorized_keys"
@@ -41,14 +55,14 @@ for number in {1..9}; do
 done
 printf '[Manager]\nDefaultDeviceTimeoutSec=infinity\n' |
   install -D -m 644 /dev/stdin "$root/etc/systemd/system.conf.d/slow.conf"
-chroot "$root" systemctl --quiet enable systemd-networkd
+systemctl --root="$root" --quiet enable systemd-networkd
 # What only costs time under emulation.
-chroot "$root" systemctl --quiet mask apt-daily{,-upgrade}.timer ldconfig.service serial-getty@ttyS0.service getty.target
+systemctl --root="$root" --quiet mask apt-daily{,-upgrade}.timer ldconfig.service getty.target \
+  serial-getty@tty{S,AMA}0.service
 find "$root/etc/apparmor.d" -maxdepth 1 -type f ! -name runc ! -name crun -delete
 touch "$root"/{etc,var}/.updated
 
 cp "$root"/boot/vmlinuz-* "$directory/kernel"
-cp "$root"/boot/initrd.img-* "$directory/initrd"
 mkfs.ext4 -q -d "$root" "$directory/disk" 16G
 rm -rf --one-file-system "$root"
 echo "$state" >"$directory/made"

@@ -9,6 +9,12 @@ readonly image=${KEELSON_GUEST_DISK:?must name the directory of guest-disk.sh}
 # Emulated, Java's optimising compiler costs far more than it saves.
 readonly quick_java=systemd.setenv=KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1
 
+if [[ $(<"$image/architecture") == arm64 ]]; then
+  qemu=(qemu-system-aarch64 -machine virt -cpu cortex-a76) console=ttyAMA0 # the processor of a Raspberry Pi 5
+else
+  qemu=(qemu-system-x86_64 -cpu 'qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1') console=ttyS0
+fi
+
 # The number in the file may belong to another process by now.
 qemu_pid() {
   local pid
@@ -47,12 +53,13 @@ up() {
   mkfs.ext4 -q -d "$directory/share" "$own/share" 1G >/dev/null
   ip -n "$prefix" tuntap add "m$1" mode tap
   ip -n "$prefix" link set "m$1" master bridge up
-  nsenter "--net=/run/netns/$prefix" qemu-system-x86_64 -name "$prefix-$1" -daemonize -pidfile "$own/pid" \
-    -accel tcg,thread=multi -cpu qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1 -smp 1 -m 3072 \
+  nsenter "--net=/run/netns/$prefix" "${qemu[@]}" -name "$prefix-$1" -daemonize -pidfile "$own/pid" \
+    -accel tcg,thread=multi -smp 1 -m 3072 \
     -kernel "$image/kernel" -initrd "$image/initrd" \
-    -append "root=/dev/vda rw console=ttyS0 mitigations=off quiet systemd.hostname=m$1 $quick_java ${*:2}" \
+    -append "root=/dev/vda rw console=$console mitigations=off quiet systemd.hostname=m$1 $quick_java ${*:2}" \
     -drive "file=$own/disk,format=raw,if=virtio,cache=unsafe" -drive "file=$own/share,format=raw,if=virtio,readonly=on" \
-    -netdev "tap,id=lan,ifname=m$1,script=no,downscript=no" -device "virtio-net-pci,netdev=lan,mac=02:00:0a:00:00:0$1" \
+    -netdev "tap,id=lan,ifname=m$1,script=no,downscript=no" \
+    -device "virtio-net-pci,netdev=lan,mac=02:00:0a:00:00:0$1,romfile=" \
     -device virtio-rng-pci -display none -serial "file:$own/console"
   await "m$1 to boot (see $own/console)" is_booted "$1"
 }

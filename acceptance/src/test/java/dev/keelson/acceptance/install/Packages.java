@@ -18,6 +18,8 @@ public final class Packages {
   /** Of {@link #writeEarlierDeb}. */
   static final String EARLIER_VERSION = "0.0.9";
 
+  static final String HOST = System.getProperty("os.arch").replace("aarch64", "arm64");
+
   private static final int LIMIT_MINUTES = 10;
   private static final Path PRODUCT = Program.keelson().toAbsolutePath().resolve("../..").normalize();
   private static final Path DIRECTORY = PRODUCT.resolveSibling("packages");
@@ -30,16 +32,28 @@ public final class Packages {
   }
 
   public static Path deb() {
-    return file(".deb");
+    return deb(HOST);
+  }
+
+  static Path deb(String architecture) {
+    return file("keelson", architecture, ".deb");
   }
 
   /** Has one directory, named as the file without {@code .tar.gz}, with {@code install.sh} in it. */
   public static Path tar() {
-    return file(".tar.gz");
+    return tar(HOST);
+  }
+
+  static Path tar(String architecture) {
+    return file("keelson", architecture, ".tar.gz");
   }
 
   public static Path etcdImage() {
-    return file(".oci.tar");
+    return etcdImage(HOST);
+  }
+
+  static Path etcdImage(String architecture) {
+    return file("keelson-etcd", architecture, ".oci.tar");
   }
 
   /** Writes a .deb with the same programs and a lower version, to upgrade from. Returns the name of the file. */
@@ -75,16 +89,17 @@ public final class Packages {
     return caches;
   }
 
-  private static synchronized Path file(String ending) {
+  private static synchronized Path file(String name, String architecture, String ending) {
+    var pattern = name + "_*_" + architecture + ending;
     try (var lock = FileChannel.open(PRODUCT.resolveSibling("packages.lock"), StandardOpenOption.CREATE,
         StandardOpenOption.WRITE); var _ = lock.lock()) {
-      var built = PRODUCT.resolveSibling("packages.inputs");
+      var built = PRODUCT.resolveSibling("packages-" + architecture + ".inputs");
       var inputs = inputs();
-      if (!Files.exists(built) || !Files.readString(built).equals(inputs) || find(ending).isEmpty()) {
-        build();
+      if (!Files.exists(built) || !Files.readString(built).equals(inputs) || find(pattern).isEmpty()) {
+        build(architecture);
         Files.writeString(built, inputs);
       }
-      return find(ending).getFirst();
+      return find(pattern).getFirst();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } catch (InterruptedException hurried) {
@@ -110,16 +125,17 @@ public final class Packages {
     return Files.isRegularFile(file) && !file.getFileName().toString().contains(".aot");
   }
 
-  private static List<Path> find(String ending) throws IOException {
+  private static List<Path> find(String pattern) throws IOException {
+    var matcher = DIRECTORY.getFileSystem().getPathMatcher("glob:**/" + pattern);
     try (var files = Files.list(Files.createDirectories(DIRECTORY))) {
-      return files.filter(file -> file.toString().endsWith(ending)).toList();
+      return files.filter(matcher::matches).toList();
     }
   }
 
-  private static void build() throws IOException, InterruptedException {
+  private static void build(String architecture) throws IOException, InterruptedException {
     var log = PRODUCT.resolveSibling("packages.log");
     var builder = new ProcessBuilder(DIST.resolve("scripts/package.sh").toString(), PRODUCT.toString(),
-        DIRECTORY.toString()).redirectErrorStream(true).redirectOutput(log.toFile());
+        DIRECTORY.toString(), architecture).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().put("KEELSON_JAVA_HOME", System.getProperty("java.home"));
     var process = builder.start();
     if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {

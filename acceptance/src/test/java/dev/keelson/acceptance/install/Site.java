@@ -60,13 +60,25 @@ final class Site implements AutoCloseable {
 
   /** Debian 13 guests with what the package depends on and recommends, these packages, and nothing else. */
   static Site ofGuests(String name, String... packages) {
+    var site = guests(name, "amd64", "", packages);
+    site.shareCaches();
+    return site;
+  }
+
+  /** The same for arm64, with the programs from which Keelson builds its sample images, and without AOT caches. */
+  static Site ofArmGuests(String name) {
+    var site = guests(name, "arm64", ",busybox-static,nginx-light");
+    LOCAL.succeeds("cp '%s' '%s'".formatted(Packages.deb("arm64"), site.share()));
+    return site;
+  }
+
+  private static Site guests(String name, String architecture, String furtherNeeds, String... packages) {
     var disk = TARGET.resolve(name + "-disk").toString();
     LOCAL.succeeds("""
         needs=$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | paste -sd,)
-        '%s/guest-disk.sh' '%s' "$needs" %s""".formatted(Packages.deb(), SCRIPTS, disk, String.join(" ", packages)));
-    var site = new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), GUEST_PATIENCE);
-    site.shareCaches();
-    return site;
+        KEELSON_GUEST_ARCH=%s '%s/guest-disk.sh' '%s' "$needs%s" %s"""
+        .formatted(Packages.deb(architecture), architecture, SCRIPTS, disk, furtherNeeds, String.join(" ", packages)));
+    return new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), GUEST_PATIENCE);
   }
 
   /** Makes the packages' AOT caches available as /mnt/caches. */
