@@ -25,7 +25,8 @@ class PeerProbesTest {
   void only_known_nodes_are_probed_and_silence_counts_only_if_a_third_node_answers(
       String target, String answering, Reachability expected, String suspect) {
     var nodes = List.of(node("a", "192.0.2.1", "v2"), node("b", "192.0.2.2", "v2"), node("c", "192.0.2.3", "v2"),
-        node("rolled-back", "192.0.2.4", "v1"), node("local", "127.0.0.1", "v2"), node("behind-nat", "192.0.2.5", "v2"));
+        node("rolled-back", "192.0.2.4", "v1"), node("local", "127.0.0.1", "v2"),
+        node("behind-nat", "192.0.2.5", "v2"));
     nodes.getLast().editMetadata().editAnnotations().put(NodeIps.BEHIND_NAT, "203.0.113.1");
     var suspects = new ArrayList<String>();
     var probes = new PeerProbes("a", () -> nodes,
