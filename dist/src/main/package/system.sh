@@ -3,9 +3,10 @@
 #
 #   system.sh upgrading|installed|upgraded|removing
 #
-#   KEELSON_AOT=off    do not start the training of the AOT caches
-#   KEELSON_BACKUP=off do not save a backup before an upgrade
-#   KEELSON_UNITS=no   leave systemd and the user database alone
+#   KEELSON_AOT=off      do not start the training of the AOT caches
+#   KEELSON_BACKUP=off   do not save a backup before an upgrade
+#   KEELSON_RESTART=off  start and restart nothing, because upgrade.sh does that
+#   KEELSON_UNITS=no     leave systemd and the user database alone
 set -eu
 
 home=$(readlink -f "$0")
@@ -97,7 +98,7 @@ case ${1:-} in
   installed | upgraded)
     [ "$1" = installed ] || back_up_late
     ! manages_system || add_user
-    if has_systemd; then
+    if has_systemd && [ "${KEELSON_RESTART:-}" != off ]; then
       systemctl daemon-reload || true
       restart_running
       [ "$1" = upgraded ] || start_enabled
@@ -106,6 +107,7 @@ case ${1:-} in
     start_training
     ;;
   removing)
+    ! manages_system || "$home/lib/upgrade.sh" forget || true
     if has_systemd; then
       if systemctl --quiet is-active keelson-agent.service; then
         echo "keelson: the pods of this node keep running until the next reboot." \
