@@ -25,6 +25,7 @@ record Shell(String name, List<String> prefix, Map<String, String> environment, 
   private static final String LOGS = """
       journalctl --no-pager -o cat -n 25 -u keelson-server
       journalctl --no-pager -o cat -n 25 -u keelson-agent
+      journalctl --no-pager -o cat -n 25 -u keelson-upgrade
       grep -s 'level=[we]\\|leaked' /var/lib/keelson-agent/containerd.log | tail -n 25 | cut -c 1-400""";
 
   /** A shell in which these commands run before each script. */

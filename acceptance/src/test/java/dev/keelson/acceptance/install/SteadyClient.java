@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** An application's users and its controller: one fetches its page, the other creates a Secret every second. */
+/** An application's users and its controller: one fetches its page, the other keeps creating Secrets. */
 final class SteadyClient {
   private static final String FETCH = """
       while :; do
@@ -20,12 +20,13 @@ final class SteadyClient {
 
   /**
    * Has the token and the CA of a pod, and uses the Service of the API, as that pod would. A connection that is refused
-   * (curl's status 7) carried no request, so the client connects again.
+   * (curl's status 7) carried no request, so the client may connect again. Arguments: the pod's UID, the number of
+   * attempts, and the seconds between writes.
    */
   private static final String WRITE = """
       account=$(echo /var/lib/kubelet/pods/"$1"/volumes/*projected/kube-api-access-*)
       for ((n = 1; ; n++)); do
-        for _ in {1..20}; do
+        for ((attempt = 0; attempt < $2; attempt++)); do
           status=0 began=$(date +%T.%3N)
           code=$(curl -sS -m 70 -o /root/answer --stderr /root/error -w '%{http_code}' --cacert "$account/ca.crt" \\
             -H "Authorization: Bearer $(<"$account/token")" -H 'Content-Type: application/json' \\
@@ -37,7 +38,7 @@ final class SteadyClient {
         [[ $code == 201 ]] || code+=" from $began to $(date +%T.%3N): $(cat /root/error /root/answer | tr -d '\\n')"
         echo "$n $code" >>/root/writes
         : >/root/answer
-        sleep 1
+        sleep "$3"
       done
       """;
 
@@ -52,6 +53,10 @@ final class SteadyClient {
 
   /** Returns when the first write is acknowledged. */
   SteadyClient(Site site, Shell node) {
+    this(site, node, 20, 1);
+  }
+
+  private SteadyClient(Site site, Shell node, int attempts, double pauseSeconds) {
     this.site = site;
     this.node = node;
     site.share("fetch.sh", FETCH);
@@ -65,9 +70,14 @@ final class SteadyClient {
     node.succeeds("""
         touch /root/writes
         systemd-run --unit=fetch bash /mnt/fetch.sh
-        systemd-run --unit=write bash /mnt/write.sh "$(kubectl get pod writer -o jsonpath='{.metadata.uid}')"
-        """);
+        systemd-run --unit=write bash /mnt/write.sh "$(kubectl get pod writer -o jsonpath='{.metadata.uid}')" %d %s
+        """.formatted(attempts, pauseSeconds));
     awaitWrite();
+  }
+
+  /** Writes more often, and counts a refused connection as a failure. */
+  static SteadyClient withoutRetries(Site site, Shell node) {
+    return new SteadyClient(site, node, 1, 0.25);
   }
 
   /** No write may fail from the last one before the step to the first one after it. */
