@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.backup.ScheduledBackups;
 import dev.keelson.orchestrator.operations.backup.ServerFiles;
 import dev.keelson.orchestrator.operations.diagnosis.WhyRoutes;
+import dev.keelson.orchestrator.operations.files.FileRoutes;
 import dev.keelson.orchestrator.operations.join.JoinDefaults;
 import dev.keelson.orchestrator.operations.manifests.ManifestServer;
 import dev.keelson.orchestrator.operations.manifests.ManifestWatcher;
@@ -221,6 +222,8 @@ public final class ServerCommand implements Callable<Integer> {
       start.finish(started.join(), server, keys, closing);
       backupsOf(settings, certDir).start(started.join().member(), server, closing);
       manageVolumes(certDir, started.join().member(), server, closing);
+      closing.add(FileRoutes.start(server, started.join().member(), settings.member().name(),
+          settings.member().dataDirectory(), flags.adminKubeconfig(certDir)));
       closing.add(watchManifests(settings, started.join().member(), server));
       if (virtual.isPresent()) {
         closing.add(virtual.get().share(server, servers));

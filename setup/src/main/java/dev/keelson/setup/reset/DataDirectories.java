@@ -3,6 +3,7 @@ package dev.keelson.setup.reset;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.program.NodeReset;
 import dev.keelson.orchestrator.operations.backup.BackupState;
+import dev.keelson.orchestrator.operations.files.FileRoutes;
 import dev.keelson.setup.config.DataGuard;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
@@ -23,7 +24,8 @@ import java.util.regex.Pattern;
  */
 record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> notices) {
   private static final List<String> SERVER_ENTRIES =
-      List.of("member", "member.discarded", "fixtures", "restoring", DataGuard.FINGERPRINT, BackupState.IDENTITY);
+      List.of("member", "member.discarded", "fixtures", "restoring", DataGuard.FINGERPRINT, BackupState.IDENTITY,
+          FileRoutes.DIRECTORY, Installation.IMAGE_SCRATCH);
   /** Directories that may be on a disk of their own, and hold no data of users. */
   private static final List<String> MOUNTABLE = List.of("member", "containerd", "pods");
   /** With the drafts that a killed process leaves. */

@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  */
 public record Installation(
     Path serverData, Path certDir, Optional<Path> walDirectory, Path adminKubeconfig, Path agentData) {
+  /** The directory in the server's data in which {@code keelson images load} unpacks archives. */
+  public static final String IMAGE_SCRATCH = "image-loading";
+
   private static final Pattern PATH_LINE = Pattern.compile("(\\s*)([a-z-]+): +[\"']?(/[^\"'#]*?)[\"']?\\s*(#.*)?");
 
   /** As the configuration file has it; throws a UserError if that is invalid. */

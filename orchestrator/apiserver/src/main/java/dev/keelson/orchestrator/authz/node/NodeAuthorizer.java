@@ -8,11 +8,15 @@ import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.authz.RbacKind;
 import dev.keelson.orchestrator.authz.Rule;
 import dev.keelson.orchestrator.authz.UserRules;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.files.FileCatalog;
+import dev.keelson.orchestrator.client.files.FileClient;
 import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Allows nodes what they need for themselves and their pods, and no other secret data (mode Node; messages are those of
@@ -23,6 +27,7 @@ public final class NodeAuthorizer implements Authorizer {
   private static final Set<String> KEEPING = Set.of("get", "create", "update", "patch", "delete");
   private static final Set<String> UPDATING = Set.of("update", "patch");
   private static final String LEASES_NAMESPACE = "kube-node-lease";
+  private static final Pattern SHARED_FILE = Pattern.compile(FileClient.PATH + "[0-9a-f]{64}");
 
   /** Not a text of a refusal: some other authorizer may know. */
   private static final String UNKNOWN = "?";
@@ -49,6 +54,9 @@ public final class NodeAuthorizer implements Authorizer {
     if (node.isEmpty()) {
       return Decision.noOpinion("unknown node for user " + GoQuote.quote(attributes.user().name()));
     }
+    if (readsSharedFiles(attributes)) {
+      return Decision.allow("");
+    }
     var objection = attributes.isResource() ? objection(attributes, node) : general(attributes);
     return objection.isEmpty() ? Decision.allow("")
         : Decision.noOpinion(objection.equals(UNKNOWN) ? "" : objection);
@@ -63,6 +71,15 @@ public final class NodeAuthorizer implements Authorizer {
 
   private static boolean isNode(User user) {
     return user.name().startsWith(Names.NODE_PREFIX) && user.isIn(Names.NODES);
+  }
+
+  /** Every node gets the images and packages that an administrator has given to the servers. */
+  private static boolean readsSharedFiles(Attributes wanted) {
+    if (!wanted.isResource()) {
+      return wanted.verb().equals("get") && SHARED_FILE.matcher(wanted.path()).matches();
+    }
+    return READING.contains(wanted.verb()) && wanted.group().isEmpty() && wanted.resourceAndSub().equals("configmaps")
+        && FileCatalog.KEY.equals(new ObjectKey(wanted.namespace(), wanted.name()));
   }
 
   /** What is wrong with it; empty when nothing is. */

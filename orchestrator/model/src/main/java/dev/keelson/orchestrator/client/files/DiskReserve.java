@@ -1,0 +1,27 @@
+package dev.keelson.orchestrator.client.files;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Keeps large files from filling a disk. A store refuses all writes when less than 128 MiB of its disk are free. */
+public final class DiskReserve {
+  private static final long BYTES_MIN = 256L << 20;
+  private static final long BYTES_MAX = 1L << 30;
+
+  private DiskReserve() {}
+
+  /** Throws unless the bytes fit into the existing directory and leave the reserve free. */
+  public static void require(Path directory, long bytes) throws IOException {
+    require(directory, bytes, 0);
+  }
+
+  /** The same with a reserve of at least {@code reserveMin} bytes. */
+  public static void require(Path directory, long bytes, long reserveMin) throws IOException {
+    long free = directory.toFile().getUsableSpace();
+    long reserve = Math.max(reserveMin, Math.clamp(directory.toFile().getTotalSpace() / 10, BYTES_MIN, BYTES_MAX));
+    if (free - reserve < bytes) {
+      throw new IOException("not enough space in " + directory + " (" + Math.ceilDiv(bytes, 1 << 20) + " MiB needed, "
+          + (free >> 20) + " MiB free, " + (reserve >> 20) + " MiB reserved): free some space");
+    }
+  }
+}

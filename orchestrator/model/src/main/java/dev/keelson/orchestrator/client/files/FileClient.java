@@ -1,0 +1,110 @@
+package dev.keelson.orchestrator.client.files;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.types.meta.v1.Status;
+import dev.keelson.orchestrator.value.Backoff;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Transfers shared files in pieces. Each is an ordinary API request, with the usual limits of time and memory. */
+public record FileClient(Transport transport) {
+  /** Followed by the file's checksum. */
+  public static final String PATH = "/keelson/v1/files/";
+  public static final String CONTENT_TYPE = "application/octet-stream";
+  /** The response to a piece of a file that the server has already. */
+  public static final int ALREADY_STORED = 200;
+
+  /** Below the API server's limit for a request body. */
+  private static final int UPLOAD_PIECE_BYTES = 2 << 20;
+  private static final Backoff POLLING = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /** Which servers a request is for: the one that receives it, or all. */
+  public enum Scope { SERVER, CLUSTER }
+
+  /**
+   * Uploads a file, and waits until every server has a verified copy or has failed to get one. The servers delete it
+   * after an hour unless it is in the {@link FileCatalog} by then.
+   *
+   * @return a warning for each other server that has no copy
+   */
+  public List<String> upload(Path source, SharedFile file) throws IOException, InterruptedException {
+    try (var in = Files.newInputStream(source)) {
+      for (long offset = 0; offset < file.size(); offset += UPLOAD_PIECE_BYTES) {
+        if (send("PUT", file, "offset=" + offset, in.readNBytes(UPLOAD_PIECE_BYTES)).status() == ALREADY_STORED) {
+          break;
+        }
+      }
+    }
+    var own = awaitFailures(file, Scope.SERVER);
+    if (!own.isEmpty()) {
+      throw new IOException("server " + own.getFirst().server() + ": " + own.getFirst().failure());
+    }
+    return awaitFailures(file, Scope.CLUSTER).stream()
+        .map(copy -> "server " + copy.server() + " has no copy yet: " + copy.failure()).toList();
+  }
+
+  private List<ServerCopy> awaitFailures(SharedFile file, Scope scope) throws IOException, InterruptedException {
+    var copies = copy(file, scope, true);
+    for (int polls = 1; copies.stream().anyMatch(ServerCopy::pending); polls++) {
+      Thread.sleep(POLLING.after(polls));
+      copies = copy(file, scope, false);
+    }
+    return copies.stream().filter(copy -> !copy.failure().isEmpty()).toList();
+  }
+
+  /** Asks servers to get a copy, without waiting for it. With {@code retry}, they forget an earlier failure. */
+  public List<ServerCopy> copy(SharedFile file, Scope scope, boolean retry) throws IOException, InterruptedException {
+    var answer = send("POST", file, "local=" + (scope == Scope.SERVER) + "&retry=" + retry, new byte[0]);
+    return List.of(JSON.readValue(answer.body(), ServerCopy[].class));
+  }
+
+  /** Gives the target this content, atomically. After a failure, another call resumes the transfer. */
+  public void download(SharedFile file, Path target) throws IOException, InterruptedException {
+    if (!file.matches(target)) {
+      new PartialFile(file, target).complete(source(Scope.CLUSTER));
+    }
+  }
+
+  public PartialFile.Source source(Scope scope) {
+    return (file, offset, suspect) -> send("GET", file,
+        "offset=" + offset + "&local=" + (scope == Scope.SERVER) + "&suspect=" + suspect, new byte[0]).body();
+  }
+
+  private Transport.Answer send(String method, SharedFile file, String query, byte[] body)
+      throws IOException, InterruptedException {
+    Transport.Answer answer;
+    try {
+      answer = transport.send(new Transport.Request(method, PATH + file.sha256() + "?size=" + file.size() + "&" + query,
+          body.length == 0 ? "" : CONTENT_TYPE, body));
+    } catch (Unreachable failed) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("interrupted while transferring " + file.sha256());
+      }
+      throw new IOException(failed.getMessage() + "; check that the server runs", failed);
+    }
+    if (answer.status() == 404) {
+      throw new IOException("the server's release does not support shared files: upgrade and restart it");
+    }
+    if (answer.status() >= 300) {
+      throw new IOException(message(answer).orElse("the server responded with status " + answer.status()));
+    }
+    return answer;
+  }
+
+  private static Optional<String> message(Transport.Answer answer) {
+    try {
+      return Optional.of(Status.of(JSON.readTree(answer.body())).message()).filter(text -> !text.isEmpty());
+    } catch (IOException notJson) {
+      return Optional.empty();
+    }
+  }
+}

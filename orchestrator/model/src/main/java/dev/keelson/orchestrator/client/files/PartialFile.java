@@ -1,0 +1,75 @@
+package dev.keelson.orchestrator.client.files;
+
+import dev.keelson.base.file.AtomicFile;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/**
+ * A shared file that arrives in pieces. They collect in a hidden draft, which survives a restart and becomes the target
+ * only after its checksum is verified. Pieces are written by position, so repeating one is harmless.
+ */
+public record PartialFile(SharedFile file, Path target) {
+  private static final long SYNC_BYTES = 8 << 20;
+
+  /** Where the pieces come from. */
+  @FunctionalInterface
+  public interface Source {
+    /** Some bytes from that position. With {@code suspect}, the server also verifies its copy in the background. */
+    byte[] piece(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException;
+  }
+
+  public Path draft() {
+    return target.resolveSibling("." + target.getFileName() + ".part");
+  }
+
+  public long received() {
+    return draft().toFile().length();
+  }
+
+  public void write(long offset, byte[] piece) throws IOException {
+    if (offset < 0 || offset > received() || piece.length == 0 || piece.length > file.size() - offset) {
+      throw new IOException("the piece of " + piece.length + " bytes at offset " + offset + " does not continue "
+          + draft() + ": send the file again");
+    }
+    var directory = Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
+    try {
+      // For each piece, because others write to the disk too.
+      DiskReserve.require(directory, file.size() - received());
+      if (Files.notExists(draft())) {
+        Files.createFile(draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      }
+      try (var out = new RandomAccessFile(draft().toFile(), "rw")) {
+        out.seek(offset);
+        out.write(piece);
+        // A single sync of gigabytes at the end would stall the store's log on the same disk.
+        if (offset / SYNC_BYTES != (offset + piece.length) / SYNC_BYTES) {
+          out.getChannel().force(false);
+        }
+      }
+    } catch (IOException failed) {
+      Files.deleteIfExists(draft());
+      throw failed;
+    }
+  }
+
+  /** Fetches what is missing, verifies the whole, and renames it. */
+  public void complete(Source source) throws IOException, InterruptedException {
+    for (long offset = received(); offset < file.size(); offset = received()) {
+      write(offset, source.piece(file, offset, false));
+    }
+    if (!file.matches(draft())) {
+      Files.deleteIfExists(draft());
+      var damaged = new IOException("the file " + file.sha256() + " arrived with the wrong checksum: try again");
+      try {
+        var _ = source.piece(file, file.size() - 1, true);
+      } catch (IOException unavailable) {
+        damaged.addSuppressed(unavailable);
+      }
+      throw damaged;
+    }
+    AtomicFile.commit(draft(), target);
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * Keeps a server's copies of the shared files, and serves them to nodes and other servers.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.operations.files.FileRoutes}. Requests read and write pieces; one
+ * background thread fetches, verifies and deletes files.
+ *
+ * <p>Must not know: the content of a file, and what it is used for.
+ */
+@NullMarked
+package dev.keelson.orchestrator.operations.files;
+
+import org.jspecify.annotations.NullMarked;
