@@ -210,6 +210,7 @@ final class NodeAgent {
     if (online) {
       reports.catchUp();
     }
+    NodeSharedImages.start(settings, access.own(), archives, online, parts);
     follow(node, mirrors, network);
     var pods = new RuntimePods(node, equipment, place);
     var upkeep = new NodeMaintenance(settings, equipment, pods, contents);
@@ -268,7 +269,7 @@ final class NodeAgent {
     var store = new CtrImageStore(runtimeName, socket, name -> has(cri, name));
     var packaged = Optional.ofNullable(System.getProperty("keelson.home")).map(home -> Path.of(home, "share/images"));
     var node = NodeEvents.reference(settings.name());
-    return parts.add(ImageArchives.start(packaged, settings.imageDirectory(),
+    return parts.add(ImageArchives.start(packaged, settings.imageDirectory(), NodeSharedImages.directory(settings),
         settings.data().resolve("imported-images.json"), store,
         failure -> events.record(node, EventType.WARNING, "FailedToImportImages", failure)));
   }

@@ -20,6 +20,7 @@ import dev.keelson.agent.node.AddressDetection;
 import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.offline.StateFile;
 import dev.keelson.agent.plugin.PluginDirectories;
+import dev.keelson.agent.runtime.archive.SharedArchives;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
 import dev.keelson.agent.runtime.containerd.ToolPaths;
 import dev.keelson.agent.runtime.cri.Cri;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
 public final class NodeReset {
   /** The entries of a data directory, in the order in which they may be deleted. */
   public static final List<String> DATA_ENTRIES = List.of(StateFile.NAME,
-      "containerd", "containerd.log", "containerd.log.1", "pods",
+      "containerd", "containerd.log", "containerd.log.1", "pods", SharedArchives.DIRECTORY,
       "volumes", "devices", "reports", "reserve", "images", "image-pulls", "imported-images.json", "servers.json",
       "pki", StoredRegistration.UID_FILE, StoredRegistration.REMOVED_FILE, AddressDetection.FALLBACK_FILE,
       NodeDns.DISABLED_FILE, Baseline.FILE + ".new", Baseline.FILE, "lock");

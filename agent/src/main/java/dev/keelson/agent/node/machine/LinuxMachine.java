@@ -85,8 +85,12 @@ public final class LinuxMachine {
    * @param kubeletVersion the version of Kubernetes that this agent is as good as
    */
   public Machine machine(String runtime, String kubeletVersion) throws IOException {
-    return new Machine(files.architecture(), files.kernelVersion(), files.osImage(), runtime, kubeletVersion,
+    return new Machine(architecture(), files.kernelVersion(), files.osImage(), runtime, kubeletVersion,
         files.swap().capacity());
+  }
+
+  public static String architecture() {
+    return SystemFiles.architecture();
   }
 
   /** Memory and storage are written in Ki, as kubelet does; the rest are plain numbers. */

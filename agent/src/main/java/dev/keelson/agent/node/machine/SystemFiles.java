@@ -103,7 +103,7 @@ final class SystemFiles {
   }
 
   /** As Go calls it, and so images and labels. */
-  String architecture() {
+  static String architecture() {
     var name = System.getProperty("os.arch");
     return switch (name) {
       case "x86_64" -> "amd64";

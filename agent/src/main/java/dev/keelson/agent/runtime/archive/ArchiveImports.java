@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,16 +31,18 @@ final class ArchiveImports {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern SUFFIX = Pattern.compile("(?i)\\.(tar|tar\\.gz|tgz|tar\\.zst|tar\\.zstd|tzst)$");
 
-  private final List<Path> directories;
+  private final List<List<Path>> groups;
   private final Path resultsFile;
   private final ImageStore store;
   private final Consumer<String> failures;
-  private ObjectNode results;
+  private final ReentrantLock scanning = new ReentrantLock();
+  private volatile ObjectNode results;
   private boolean scanned;
   private volatile Set<String> images = Set.of();
 
-  ArchiveImports(List<Path> directories, Path resultsFile, ImageStore store, Consumer<String> failures) {
-    this.directories = List.copyOf(directories);
+  /** @param groups of directories; the archives of a group are imported after those of the groups before it */
+  ArchiveImports(List<List<Path>> groups, Path resultsFile, ImageStore store, Consumer<String> failures) {
+    this.groups = List.copyOf(groups);
     this.resultsFile = resultsFile;
     this.store = store;
     this.failures = failures;
@@ -62,10 +66,25 @@ final class ArchiveImports {
     return images;
   }
 
+  /** Why the last scan could not import that archive. Any thread. */
+  Optional<String> failure(Path archive) {
+    return Optional.ofNullable(results.path(archive.toString()).path("error").textValue());
+  }
+
+  /** Any thread. */
   void scan() throws InterruptedException {
+    scanning.lockInterruptibly();
+    try {
+      importChanged();
+    } finally {
+      scanning.unlock();
+    }
+  }
+
+  private void importChanged() throws InterruptedException {
     var current = JSON.createObjectNode();
     var replaced = new HashSet<String>();
-    for (var file : files()) {
+    for (var file : groups.stream().flatMap(group -> files(group).stream()).toList()) {
       try {
         current.set(file.toString(), result(file, stamp(file), replaced));
       } catch (IOException removed) {
@@ -116,20 +135,20 @@ final class ArchiveImports {
   }
 
   /** In the order of import, so that of two archives with the same tag the one that arrived last wins. */
-  private List<Path> files() {
+  private static List<Path> files(List<Path> directories) {
     var files = new ArrayList<Path>();
     for (var directory : directories) {
       try (var entries = Files.list(directory)) {
         entries.filter(file -> !file.getFileName().toString().startsWith(".")).filter(Files::isRegularFile).sorted()
-            .map(file -> Map.entry(file, changed(file))).sorted(Map.Entry.comparingByValue())
-            .forEach(entry -> files.add(entry.getKey()));
+            .forEach(files::add);
       } catch (NoSuchFileException _) {
         // A build that is not installed has no share/images.
       } catch (IOException unreadable) {
         LOG.warn("Failed to list the image archives in {}: {}", directory, unreadable.toString());
       }
     }
-    return files;
+    return files.stream().map(file -> Map.entry(file, changed(file))).sorted(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey).toList();
   }
 
   private static FileTime changed(Path file) {

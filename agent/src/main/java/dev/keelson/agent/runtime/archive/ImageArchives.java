@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,13 +40,14 @@ public final class ImageArchives implements AutoCloseable {
    *
    * @param packaged the archives of the installation, which are imported first
    * @param directory the archives of the administrator; it is created and watched
+   * @param shared the directory of {@link SharedArchives}
    * @param results the file that records what was imported
    * @param failures gets a sentence for each archive that cannot be imported
    */
   public static ImageArchives start(
-      Optional<Path> packaged, Path directory, Path results, ImageStore store, Consumer<String> failures) {
-    List<Path> directories = Stream.concat(packaged.stream(), Stream.of(directory)).toList();
-    var archives = new ImageArchives(directory, new ArchiveImports(directories, results, store, failures));
+      Optional<Path> packaged, Path directory, Path shared, Path results, ImageStore store, Consumer<String> failures) {
+    var groups = List.of(packaged.stream().toList(), List.of(directory, shared));
+    var archives = new ImageArchives(directory, new ArchiveImports(groups, results, store, failures));
     archives.worker.start();
     return archives;
   }
@@ -60,6 +60,10 @@ public final class ImageArchives implements AutoCloseable {
   /** The full names of the images whose archives exist. Garbage collection keeps them: no registry may have them. */
   public Set<String> images() {
     return imports.images();
+  }
+
+  ArchiveImports imports() {
+    return imports;
   }
 
   private void run() {

@@ -1,7 +1,8 @@
 /**
  * Imports image archives from directories into the container runtime, so that a node needs no registry.
  *
- * <p>Enter at {@link dev.keelson.agent.runtime.archive.ImageArchives}. One thread does all imports.
+ * <p>Enter at {@link dev.keelson.agent.runtime.archive.ImageArchives}. Imports run one at a time.
+ * {@link dev.keelson.agent.runtime.archive.SharedArchives} adds the archives that were loaded on a server.
  *
  * <p>Must not know: pods, registries, and the content of an archive.
  */

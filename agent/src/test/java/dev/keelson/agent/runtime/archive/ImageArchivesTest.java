@@ -59,8 +59,8 @@ final class ImageArchivesTest {
 
   private ArchiveImports started() throws InterruptedException {
     loaded.clear();
-    var imports = new ArchiveImports(
-        List.of(data.resolve("absent"), data.resolve("images")), data.resolve("results.json"), store, failures::add);
+    var imports = new ArchiveImports(List.of(List.of(data.resolve("absent")), List.of(data.resolve("images"))),
+        data.resolve("results.json"), store, failures::add);
     imports.scan();
     return imports;
   }
@@ -126,7 +126,8 @@ final class ImageArchivesTest {
     var packaged = Files.createDirectory(data.resolve("share"));
     Files.writeString(packaged.resolve("pause.tar"), "pause:1");
     try (var archives = ImageArchives.start(
-        Optional.of(packaged), data.resolve("images"), data.resolve("results.json"), store, failures::add)) {
+        Optional.of(packaged), data.resolve("images"), data.resolve("shared"),
+        data.resolve("results.json"), store, failures::add)) {
       archives.awaitImported();
       assertEquals("pause:1", loaded.poll());
       put("a.tar", "a:1");
