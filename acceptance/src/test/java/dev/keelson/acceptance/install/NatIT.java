@@ -6,6 +6,7 @@ import static dev.keelson.acceptance.install.NatCluster.ROUTER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -118,6 +119,30 @@ final class NatIT {
     awaitPodsConnected();
     server.until("healthy", "keelson status >&2; echo healthy");
     assertEquals("", server.succeeds("kubectl get events -A -o name --field-selector=reason=MachineLost"));
+  }
+
+  @Test
+  @Order(50)
+  void an_image_that_is_loaded_on_the_server_reaches_all_nodes() throws IOException {
+    new SharedImageCases(site, cluster).loadAndReplace();
+  }
+
+  @Test
+  @Order(51)
+  void an_image_that_is_loaded_on_a_node_stays_there() throws IOException {
+    new SharedImageCases(site, cluster).loadOnNode();
+  }
+
+  @Test
+  @Order(52)
+  void a_later_server_and_a_later_node_get_the_image() {
+    new SharedImageCases(site, cluster).joinLater();
+  }
+
+  @Test
+  @Order(53)
+  void a_removed_image_is_deleted_from_servers_and_nodes() {
+    new SharedImageCases(site, cluster).remove();
   }
 
   /** The server's pod begins, so only keepalives can have opened the router. */

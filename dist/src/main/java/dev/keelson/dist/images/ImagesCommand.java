@@ -2,11 +2,13 @@ package dev.keelson.dist.images;
 
 import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Scratch;
 import dev.keelson.images.registry.RegistryStorage;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.DirectoryOption;
+import dev.keelson.localcluster.images.ClusterImages;
 import dev.keelson.localcluster.images.ImageList;
 import dev.keelson.localcluster.images.ImageLoader;
 import dev.keelson.localcluster.images.ImageSaver;
@@ -17,6 +19,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,8 @@ import picocli.CommandLine.Parameters;
     description = "Lists and loads images, so that pods can use them without a registry.",
     footer = {
         "",
-        "Acts on the local cluster of \"keelson up\", or on this machine's node if it was set up by init or join.",
+        "Acts on the local cluster of \"keelson up\", on the whole cluster if this machine is a server, or else on"
+            + " this machine's node.",
         "",
         "Example: docker save myapp:dev | sudo keelson images load -"
     })
@@ -46,7 +50,7 @@ public final class ImagesCommand implements Callable<Integer> {
   private @Nullable Path storage;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     if (storage == null) {
       list(directory);
     } else {
@@ -58,7 +62,10 @@ public final class ImagesCommand implements Callable<Integer> {
 
   @Command(name = "list", aliases = "ls", mixinStandardHelpOptions = true,
       description = "Lists the images that are available to nodes offline (the default command).")
-  void list(@Mixin DirectoryOption own) throws IOException {
+  void list(@Mixin DirectoryOption own) throws IOException, InterruptedException {
+    if (OwnServer.run(chosen(own), ClusterImages::list)) {
+      return;
+    }
     var target = Targets.find(chosen(own));
     if (target.isEmpty()) {
       System.err.println("note: there are no nodes yet; \"sudo keelson up\" will offer these sample images");
@@ -72,18 +79,24 @@ public final class ImagesCommand implements Callable<Integer> {
   @Command(name = "load", mixinStandardHelpOptions = true,
       description = "Loads images from archives into every node, replacing images with the same name and tag.")
   void load(@Mixin DirectoryOption own,
+      @Option(names = "--local", description = "On a server, load the images into this machine's node only.")
+      boolean local,
       @Parameters(paramLabel = "FILE", arity = "1..*",
           description = "OCI archive or output of \"docker save\", optionally compressed; - for standard input.")
       List<String> files) throws IOException, InterruptedException {
-    loader(own).load(files, System.in);
+    if (local || !OwnServer.run(chosen(own), cluster -> cluster.load(files, System.in))) {
+      loader(own).load(files, System.in);
+    }
   }
 
   @Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true,
       description = "Removes loaded images. Running pods are not affected.")
   void remove(@Mixin DirectoryOption own,
       @Parameters(paramLabel = "NAME", arity = "1..*", description = "Name and tag of a loaded image.")
-      List<String> names) throws IOException {
-    loader(own).remove(parse(names));
+      List<String> names) throws IOException, InterruptedException {
+    if (!OwnServer.run(chosen(own), cluster -> cluster.remove(parse(names)))) {
+      loader(own).remove(parse(names));
+    }
   }
 
   @Command(name = "save", mixinStandardHelpOptions = true,
@@ -92,7 +105,7 @@ public final class ImagesCommand implements Callable<Integer> {
   void save(@Mixin DirectoryOption own,
       @Parameters(paramLabel = "NAME... FILE", arity = "1..*", hideParamSyntax = true,
           description = "Names of the images, then a file that ends in .tar, or - for standard output.")
-      List<String> words) throws IOException {
+      List<String> words) throws IOException, InterruptedException {
     var file = words.getLast();
     if (words.size() < 2 || !(file.endsWith(".tar") || file.equals("-"))) {
       throw new UserError("expected the names of images and then a file that ends in .tar, as in \"keelson images save"
@@ -103,7 +116,10 @@ public final class ImagesCommand implements Callable<Integer> {
     }
     var names = parse(words.subList(0, words.size() - 1));
     try (var scratch = Scratch.temporary()) {
-      var images = ImageSaver.collect(names, Targets.find(chosen(own)), scratch, System.err::println);
+      var images = new HashMap<ImageName, Image>();
+      var _ = OwnServer.run(chosen(own), cluster -> images.putAll(cluster.fetch(names, scratch)));
+      images.putAll(ImageSaver.collect(names.stream().filter(name -> !images.containsKey(name)).toList(),
+          Targets.find(chosen(own)), scratch, System.err::println));
       if (file.equals("-")) {
         ArchiveWriter.write(images, new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
       } else {

@@ -19,11 +19,13 @@ final class Targets {
     if (directory.given().isPresent()) {
       return Optional.of(ImageTarget.of(directory.require()));
     }
-    var cluster = directory.find();
-    var isNamed = !System.getenv().getOrDefault("KEELSON_RUN", "").isEmpty();
-    var isRunning = cluster.stream().flatMap(found -> found.nodes().stream()).anyMatch(LocalCluster.Node::isRunning);
-    Optional<ImageTarget> machine = isNamed || isRunning ? Optional.empty() : machine(MachineLayout.SYSTEM);
-    return machine.or(() -> cluster.filter(LocalCluster::hasContainers).map(ImageTarget::of));
+    Optional<ImageTarget> machine = isLocalClusterInUse(directory) ? Optional.empty() : machine(MachineLayout.SYSTEM);
+    return machine.or(() -> directory.find().filter(LocalCluster::hasContainers).map(ImageTarget::of));
+  }
+
+  static boolean isLocalClusterInUse(DirectoryOption directory) {
+    return directory.given().isPresent() || !System.getenv().getOrDefault("KEELSON_RUN", "").isEmpty()
+        || directory.find().stream().flatMap(found -> found.nodes().stream()).anyMatch(LocalCluster.Node::isRunning);
   }
 
   static ImageTarget require(DirectoryOption directory) {
@@ -32,7 +34,7 @@ final class Targets {
         "this machine has neither a local cluster nor a node: run \"sudo keelson up\" or \"sudo keelson init\" first"));
   }
 
-  private static Optional<ImageTarget> machine(MachineLayout layout) {
+  static Optional<ImageTarget> machine(MachineLayout layout) {
     var config = MachineConfig.read(layout);
     var data = config.agent("data-dir").map(Path::of).orElse(layout.agentData());
     var archives = config.agent("image-dir").map(Path::of).orElse(data.resolve("images"));

@@ -26,15 +26,26 @@ public final class ArchiveReader {
    * @throws IOException if the blobs cannot be written
    */
   public static Map<ImageName, Image> read(String source, InputStream in, Scratch scratch) throws IOException {
+    var images = new LinkedHashMap<ImageName, Image>();
+    read(source, in, scratch, List.of(Image.architecture()))
+        .forEach((name, variants) -> images.put(name, variants.values().iterator().next()));
+    return images;
+  }
+
+  /** The same by architecture. Each image has at least one of those given; the first is that of this machine. */
+  public static Map<ImageName, Map<String, Image>> read(
+      String source, InputStream in, Scratch scratch, List<String> architectures) throws IOException {
     try {
-      var images = images(Entries.unpack(in, scratch), scratch);
+      var images = images(Entries.unpack(in, scratch), scratch, architectures);
       if (images.isEmpty()) {
         throw BadArchive.foreign("it lists no image");
       }
       var checked = new HashSet<Image>();
       for (var image : images.entrySet()) {
-        if (checked.add(image.getValue())) {
-          ImageCheck.layers(image.getKey(), image.getValue());
+        for (var variant : image.getValue().values()) {
+          if (checked.add(variant)) {
+            ImageCheck.layers(image.getKey(), variant);
+          }
         }
       }
       return images;
@@ -44,24 +55,26 @@ public final class ArchiveReader {
   }
 
   /** Where an archive has both formats, the OCI layout keeps the digest that the image had before. */
-  private static Map<ImageName, Image> images(Entries entries, Scratch scratch) throws IOException {
+  private static Map<ImageName, Map<String, Image>> images(Entries entries, Scratch scratch, List<String> architectures)
+      throws IOException {
     var index = entries.find(ArchiveWriter.INDEX);
     var docker = entries.find(ArchiveWriter.DOCKER_MANIFEST);
     if (index.isPresent()) {
       var layout = new OciLayout(entries, index.get());
       if (layout.hasNames() || docker.isEmpty()) {
-        return layout.images();
+        return layout.images(architectures);
       }
     }
     if (docker.isEmpty()) {
       throw new BadArchive("is truncated or not an image archive (it has neither manifest.json nor index.json): "
           + "create one with \"docker save -o FILE NAME\"");
     }
-    return dockerImages(entries, docker.get(), scratch);
+    return dockerImages(entries, docker.get(), scratch, architectures);
   }
 
-  private static Map<ImageName, Image> dockerImages(Entries entries, Blob list, Scratch scratch) throws IOException {
-    var images = new LinkedHashMap<ImageName, Image>();
+  private static Map<ImageName, Map<String, Image>> dockerImages(
+      Entries entries, Blob list, Scratch scratch, List<String> architectures) throws IOException {
+    var images = new LinkedHashMap<ImageName, Map<String, Image>>();
     for (var entry : Entries.json(list, ArchiveWriter.DOCKER_MANIFEST)) {
       if (!entry.path("Config").isTextual()) {
         throw BadArchive.foreign("its manifest.json does not describe images");
@@ -82,10 +95,9 @@ public final class ArchiveReader {
       var image = Image.of(config, layers, scratch);
       for (var tag : entry.path("RepoTags")) {
         var name = ImageCheck.name(tag.asText());
-        if (!platform.equals(ImageCheck.PLATFORM)) {
-          throw ImageCheck.otherPlatform(name, List.of(platform));
-        }
-        images.put(name, image);
+        var architecture = architectures.stream().filter(each -> platform.equals("linux/" + each)).findFirst()
+            .orElseThrow(() -> ImageCheck.otherPlatform(name, List.of(platform)));
+        images.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(architecture, image);
       }
     }
     return images;

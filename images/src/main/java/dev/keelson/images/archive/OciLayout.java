@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the images for this machine in an OCI layout. */
+/** Finds the images for some platforms in an OCI layout. */
 final class OciLayout {
   /** Indexes refer to indexes, but not deeper than this in practice. */
   private static final int DEPTH_MAX = 4;
@@ -33,7 +33,7 @@ final class OciLayout {
     return index.path("manifests").valueStream().anyMatch(descriptor -> name(descriptor).isPresent());
   }
 
-  Map<ImageName, Image> images() throws IOException {
+  Map<ImageName, Map<String, Image>> images(List<String> architectures) throws IOException {
     var byName = new LinkedHashMap<ImageName, List<JsonNode>>();
     var named = new HashSet<String>();
     var all = new HashSet<String>();
@@ -50,14 +50,32 @@ final class OciLayout {
     if (!named.containsAll(all)) {
       throw ImageCheck.unnamed();
     }
-    var images = new LinkedHashMap<ImageName, Image>();
+    var images = new LinkedHashMap<ImageName, Map<String, Image>>();
     for (var entry : byName.entrySet()) {
-      var others = new TreeSet<String>();
-      images.put(entry.getKey(), choose(entry.getValue(), others, 0).orElseThrow(() -> others.isEmpty()
-          ? BadArchive.damaged("the manifest of " + entry.getKey().familiar() + " is missing")
-          : ImageCheck.otherPlatform(entry.getKey(), others)));
+      images.put(entry.getKey(), variants(entry.getKey(), entry.getValue(), architectures));
     }
     return images;
+  }
+
+  private Map<String, Image> variants(ImageName name, List<JsonNode> descriptors, List<String> architectures)
+      throws BadArchive {
+    var variants = new LinkedHashMap<String, Image>();
+    var others = new TreeSet<String>();
+    for (var architecture : architectures) {
+      try {
+        choose(descriptors, "linux/" + architecture, others, 0).ifPresent(image -> variants.put(architecture, image));
+      } catch (BadArchive incomplete) {
+        // containerd can export the manifests of further platforms without their layers.
+        if (variants.isEmpty()) {
+          throw incomplete;
+        }
+      }
+    }
+    if (variants.isEmpty()) {
+      throw others.isEmpty() ? BadArchive.damaged("the manifest of " + name.familiar() + " is missing")
+          : ImageCheck.otherPlatform(name, others);
+    }
+    return variants;
   }
 
   /** The standard annotation often has only the tag, and containerd also names images by their digests. */
@@ -75,13 +93,14 @@ final class OciLayout {
   }
 
   /** An index lists all platforms of an image, even if the archive has only one of them. */
-  private Optional<Image> choose(Iterable<JsonNode> descriptors, Set<String> others, int depth) throws BadArchive {
+  private Optional<Image> choose(Iterable<JsonNode> descriptors, String wanted, Set<String> others, int depth)
+      throws BadArchive {
     for (var descriptor : descriptors) {
       if (isAttestation(descriptor) || entries.find(path(descriptor)).isEmpty()) {
         continue;
       }
       var platform = ImageCheck.platform(descriptor.path("platform"));
-      if (descriptor.has("platform") && !platform.equals(ImageCheck.PLATFORM)) {
+      if (descriptor.has("platform") && !platform.equals(wanted)) {
         others.add(platform);
         continue;
       }
@@ -91,8 +110,8 @@ final class OciLayout {
         throw BadArchive.foreign("its indexes are nested too deeply");
       }
       var image = document.has("manifests")
-          ? choose(document.path("manifests"), others, depth + 1)
-          : image(manifest, document, others);
+          ? choose(document.path("manifests"), wanted, others, depth + 1)
+          : image(manifest, document, wanted, others);
       if (image.isPresent()) {
         return image;
       }
@@ -100,10 +119,10 @@ final class OciLayout {
     return Optional.empty();
   }
 
-  private Optional<Image> image(Blob manifest, JsonNode document, Set<String> others) throws BadArchive {
+  private Optional<Image> image(Blob manifest, JsonNode document, String wanted, Set<String> others) throws BadArchive {
     var config = blob(document.path("config"));
     var platform = ImageCheck.platform(ImageCheck.config(config));
-    if (!platform.equals(ImageCheck.PLATFORM)) {
+    if (!platform.equals(wanted)) {
       others.add(platform);
       return Optional.empty();
     }

@@ -19,6 +19,7 @@ public final class Scratch implements AutoCloseable {
   }
 
   private final Path directory;
+  private Runnable beforeWrite = () -> { };
 
   private Scratch(Path directory) {
     this.directory = directory;
@@ -35,6 +36,11 @@ public final class Scratch implements AutoCloseable {
     return scratch;
   }
 
+  /** Runs a check before each block of a blob is written; it throws to end the work. */
+  public void beforeEachWrite(Runnable check) {
+    beforeWrite = check;
+  }
+
   /** A place for a file that is not a blob. */
   public Path file(String name) {
     return directory.resolve(name);
@@ -47,7 +53,14 @@ public final class Scratch implements AutoCloseable {
   public Blob write(String mediaType, Content content) throws IOException {
     var part = file("part");
     var hash = Sha256.newDigest();
-    try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(part), hash), BUFFER_BYTES)) {
+    var checked = new DigestOutputStream(Files.newOutputStream(part), hash) {
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        beforeWrite.run();
+        super.write(bytes, offset, length);
+      }
+    };
+    try (var out = new BufferedOutputStream(checked, BUFFER_BYTES)) {
       content.writeTo(out);
     }
     var sha256 = Sha256.hex(hash);

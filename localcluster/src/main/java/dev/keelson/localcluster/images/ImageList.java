@@ -35,7 +35,7 @@ public final class ImageList {
     return sorted(SampleImages.names().stream().map(ImageName::familiar));
   }
 
-  private static List<String> sorted(Stream<String> names) {
+  static List<String> sorted(Stream<String> names) {
     return names.distinct().sorted(BY_VERSION).toList();
   }
 }

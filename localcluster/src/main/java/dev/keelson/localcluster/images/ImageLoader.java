@@ -6,12 +6,10 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.FileSync;
-import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
 import dev.keelson.images.registry.RegistryStorage;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.images.ImageTarget.Mirror;
@@ -31,8 +29,6 @@ import java.util.function.Consumer;
 
 /** Loads images into all nodes of a target, and removes them. Nothing changes until every archive has been checked. */
 public final class ImageLoader {
-  public static final String STANDARD_INPUT = "-";
-
   /** Enough for a node that has just started. */
   private static final Duration IMPORT_MAX = Duration.ofMinutes(3);
   private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
@@ -50,31 +46,21 @@ public final class ImageLoader {
   }
 
   public void load(List<String> files, InputStream standardInput) throws IOException, InterruptedException {
-    if (files.indexOf(STANDARD_INPUT) != files.lastIndexOf(STANDARD_INPUT)) {
-      throw new UserError("standard input can be read only once: give - once");
-    }
-    files.stream().filter(file -> !file.equals(STANDARD_INPUT)).forEach(ImageLoader::checkFile);
+    var archives = new ArchiveFiles(files, standardInput);
     var images = new LinkedHashMap<ImageName, Image>();
     change(scratch -> {
-      for (var file : files) {
-        images.putAll(read(file, standardInput, scratch));
-      }
+      archives.read(List.of(Image.architecture()), scratch, notes)
+          .forEach((name, variants) -> images.put(name, variants.values().iterator().next()));
       install(images);
     });
     var bytes = images.values().stream().flatMap(image -> image.layers().stream()).mapToLong(Blob::size).sum();
     for (var name : images.keySet()) {
-      report(name, IMPORT_MAX.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND));
+      report(name, importLimit(bytes));
     }
   }
 
-  private static void checkFile(String file) {
-    if (Files.isDirectory(Path.of(file))) {
-      throw new UserError(file + " is a directory: name an archive, or load an OCI layout with \"tar -c -C " + file
-          + " . | keelson images load -\"");
-    }
-    if (Files.notExists(Path.of(file))) {
-      throw new UserError(file + " does not exist: name an archive, such as that of \"docker save -o FILE NAME\"");
-    }
+  static Duration importLimit(long bytes) {
+    return IMPORT_MAX.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
   }
 
   private void change(RegistryStorage.Change change) throws IOException {
@@ -85,15 +71,6 @@ public final class ImageLoader {
     } catch (IOException failed) {
       throw failed instanceof FileSystemException ? failed : new IOException("cannot write the images to "
           + target.storage().directory() + " and the nodes: " + Causes.of(failed) + "; check the free space", failed);
-    }
-  }
-
-  private Map<ImageName, Image> read(String file, InputStream standardInput, Scratch scratch) throws IOException {
-    if (file.equals(STANDARD_INPUT)) {
-      return ArchiveReader.read("standard input", new Progress(standardInput, "standard input", 0, notes), scratch);
-    }
-    try (var in = Files.newInputStream(Path.of(file))) {
-      return ArchiveReader.read(file, new Progress(in, file, Files.size(Path.of(file)), notes), scratch);
     }
   }
 
@@ -164,7 +141,13 @@ public final class ImageLoader {
     }
     results.accept("loaded " + name.familiar() + (running.isEmpty() ? "" : " into " + names(running))
         + (stopped.isEmpty() ? "" : "; " + names(stopped) + " will import it at the next start"));
-    if (target.mirror() == Mirror.NONE && name.tag().equals("latest")) {
+    if (target.mirror() == Mirror.NONE) {
+      notePullPolicy(name, notes);
+    }
+  }
+
+  static void notePullPolicy(ImageName name, Consumer<String> notes) {
+    if (name.tag().equals("latest")) {
       notes.accept("note: pods need \"imagePullPolicy: IfNotPresent\" for " + name.familiar()
           + ", because the tag latest is pulled from its registry by default");
     }
@@ -174,12 +157,17 @@ public final class ImageLoader {
     return nodes.stream().map(NodeImages::name).collect(joining(", "));
   }
 
+  static UserError notLoaded(ImageName name) {
+    return new UserError(name.familiar() + " was not loaded with \"keelson images load\": check its name and tag, and"
+        + " remove an image of the whole cluster on a server");
+  }
+
   /** Nodes keep their copies until garbage collection needs the space. */
   public void remove(List<ImageName> names) throws IOException {
     change(_ -> {
       for (var name : names) {
         if (target.nodes().stream().noneMatch(node -> Files.exists(node.archive(name)))) {
-          throw new UserError(name.familiar() + " was not loaded with \"keelson images load\": check its name and tag");
+          throw notLoaded(name);
         }
       }
       for (var name : names) {
