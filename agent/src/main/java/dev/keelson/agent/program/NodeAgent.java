@@ -182,8 +182,7 @@ final class NodeAgent {
     var fenced = NodeFencing.open(settings.name(), life.flags(), podGroups, client, events);
     var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins(), fenced);
     vitals.start(heartbeats::reportNow);
-    var nodes = parts.add(TypedInformer.start(offline.client(cluster), Node.TYPE, Selection.ALL, random));
-    var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
+    var nodes = watchNodes(heartbeats);
     var names = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
     var equipment = equipment(cri, allocatable, podGroups, devices, fenced);
     equipment.volumes().reportTo(events, readiness.part("volume setup"));
@@ -231,6 +230,12 @@ final class NodeAgent {
     NodeBaseline.record(settings);
     NodeBaseline.podsMount().create(settings.data().resolve("pods"));
     return cgroups;
+  }
+
+  private TypedInformer<Node> watchNodes(Heartbeats heartbeats) {
+    var nodes = parts.add(TypedInformer.start(offline.client(cluster), Node.TYPE, Selection.ALL, random));
+    var _ = nodes.listen(heartbeats::nodeChanged); // ends with the informer
+    return nodes;
   }
 
   private EventRecorder recorder() {
