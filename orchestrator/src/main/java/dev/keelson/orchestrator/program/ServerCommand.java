@@ -27,6 +27,7 @@ import dev.keelson.orchestrator.operations.shared.SharedSettings;
 import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
+import dev.keelson.orchestrator.operations.upgrade.ServerUpgrades;
 import dev.keelson.orchestrator.operations.volume.OwnApi;
 import dev.keelson.orchestrator.operations.volume.SizedClaims;
 import dev.keelson.orchestrator.operations.volume.TransferDriver;
@@ -214,6 +215,8 @@ public final class ServerCommand implements Callable<Integer> {
       startInside(identity, server, new ServerPeers(server, started.join().member().members(), servers), closing,
           lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
       started.join().member().reports().extend(report -> FailoverFindings.addMode(report, failover.mode));
+      new ServerUpgrades(started.join().member(), settings, flags.adminKubeconfig(certDir))
+          .startOnServer(server, closing);
       closing.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK)));
       StorePages.addTo(server.routes(), started.join().member());

@@ -6,6 +6,7 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.operations.join.WitnessToken;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
+import dev.keelson.orchestrator.operations.upgrade.ServerUpgrades;
 import dev.keelson.orchestrator.operations.witness.WitnessKubeconfig;
 import dev.keelson.orchestrator.operations.witness.WitnessReport;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -66,6 +67,7 @@ final class WitnessProgram {
     started.handover().onChange(kubeconfig::renew);
     parts.add(WitnessToken.follow(started.store(), certDir, started.handover()));
     parts.add(started.handover().start());
+    new ServerUpgrades(started.member(), settings, flags.adminKubeconfig(certDir)).startOnWitness(parts);
     var facts = new ServerFacts(flags.advertised(), 0, certDir, Optional.empty(), clock);
     started.member().reports().extend(new WitnessReport(facts, data)::addTo);
   }

@@ -14,6 +14,7 @@ public interface Topic {
         new BackupFindings(),
         new VolumeFindings(),
         new VersionFindings(),
+        new UpgradeFindings(),
         new ManifestFindings());
   }
 

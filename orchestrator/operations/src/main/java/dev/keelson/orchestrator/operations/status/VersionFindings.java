@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 /** The releases of servers and agents, and the data format. Mixed releases are normal in an upgrade: no problem. */
 public final class VersionFindings implements Topic {
   /** For the releases that do not report their version. */
-  private static final String EARLIER = "an earlier release";
+  public static final String EARLIER = "an earlier release";
   private static final Pattern AGENT = Pattern.compile(".*\\+keelson\\.(.+)");
 
   /** The release of a node's agent; empty for hollow nodes and for other kubelets. */
-  static Optional<String> ofAgent(NodeSystemInfo nodeInfo) {
+  public static Optional<String> ofAgent(NodeSystemInfo nodeInfo) {
     var agent = AGENT.matcher(nodeInfo.kubeletVersion());
     return agent.matches() ? Optional.of(agent.group(1))
         : Optional.of(EARLIER).filter(_ -> KubeletNodes.isEarlierAgent(nodeInfo));

@@ -1,0 +1,125 @@
+package dev.keelson.orchestrator.operations.upgrade;
+
+import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
+import dev.keelson.orchestrator.operations.upgrade.Observation.Presence;
+import dev.keelson.orchestrator.operations.upgrade.Step.State;
+import dev.keelson.orchestrator.upgrade.Facts;
+import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.PackageVersions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Advances a plan from what its machines report. Pure. */
+final class NextStep {
+  /** Longer than a machine takes to install a package, wait for health in vain, and return. */
+  static final Duration STEP_MAX = Duration.ofMinutes(30);
+  /** An agent needs a moment to reconnect after its server has restarted. */
+  static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+  /** Limits the downloads from the servers. */
+  private static final int STAGING_MAX = 8;
+
+  private NextStep() {}
+
+  /** The steps whose machines {@link #advance} needs to hear from. */
+  static List<Step> due(Upgrade plan) {
+    var installing = plan.in(State.INSTALLING);
+    return !installing.isEmpty() ? installing : Stream.of(plan.in(State.STAGING).stream().limit(STAGING_MAX),
+        plan.in(State.STAGED).stream().limit(1), plan.in(State.OFF).stream()).flatMap(steps -> steps).toList();
+  }
+
+  /** @param unchanged for how long the plan has been as it is */
+  static Upgrade advance(Upgrade plan, List<Observation> observations, Quorum quorum, Duration unchanged) {
+    var byMachine = observations.stream().collect(Collectors.toMap(Observation::machine, seen -> seen));
+    var steps = new ArrayList<Step>();
+    for (var step : plan.steps()) {
+      var seen = byMachine.get(step.machine());
+      if (seen == null) {
+        steps.add(step);
+      } else if (seen.presence() != Presence.REMOVED) {
+        steps.add(step.state() == State.INSTALLING ? installing(plan, step, seen, unchanged)
+            : preparing(plan, step, seen, unchanged));
+      }
+    }
+    var updated = plan.with(steps, "");
+    var next = updated.in(State.STAGED).stream().findFirst().filter(step -> byMachine.containsKey(step.machine()));
+    // A server may still carry out the order of a cancelled plan.
+    boolean busy = !plan.in(State.INSTALLING).isEmpty()
+        || observations.stream().anyMatch(seen -> seen.machine().role() != Role.NODE && seen.isInstalling());
+    // Every machine that runs has accepted its package before the first one changes.
+    if (next.isEmpty() || !updated.continues() || !updated.in(State.STAGING).isEmpty() || busy) {
+      return updated;
+    }
+    return quorum.obstacle(next.get().machine()).map(obstacle -> plan.with(steps, obstacle)).orElseGet(() -> plan.with(
+        steps.stream().map(step -> step.equals(next.get()) ? step.with(State.INSTALLING, "") : step).toList(), ""));
+  }
+
+  private static Step installing(Upgrade plan, Step step, Observation seen, Duration unchanged) {
+    boolean overdue = unchanged.compareTo(STEP_MAX) >= 0;
+    return switch (progress(plan, seen)) {
+      case DONE -> step.with(State.DONE, "");
+      case FAILED -> step.with(State.FAILED, seen.facts().orElseThrow().message());
+      default -> !overdue ? step : step.with(State.FAILED, "it has reported no result for " + STEP_MAX.toMinutes()
+          + " minutes; check that it runs, and see \"journalctl -u keelson-upgrade\" there");
+    };
+  }
+
+  private static Step preparing(Upgrade plan, Step step, Observation seen, Duration unchanged) {
+    boolean overdue = unchanged.compareTo(STEP_MAX) >= 0;
+    var assessed = assess(plan, seen);
+    if (step.state() == State.OFF && assessed.state() == State.OFF) {
+      return step; // a cause that varies must not cost a write each time
+    }
+    if (assessed.state() == State.OFF && unchanged.compareTo(SILENCE_MAX) < 0) {
+      return step.with(State.STAGING, "");
+    }
+    if (step.state() == State.OFF || assessed.state() != State.STAGING) {
+      return assessed;
+    }
+    return switch (progress(plan, seen)) {
+      case STAGED -> step.with(State.STAGED, "");
+      case FAILED -> step.with(State.FAILED, seen.facts().orElseThrow().message());
+      default -> !overdue || step.state() == State.STAGED ? step.with(State.STAGING, "") : step.with(State.FAILED,
+          "it has not fetched its package within " + STEP_MAX.toMinutes() + " minutes; check its network and its log");
+    };
+  }
+
+  private static Facts.State progress(Upgrade plan, Observation seen) {
+    return seen.facts().filter(facts -> facts.orderId().equals(plan.id())).map(Facts::state).orElse(Facts.State.NONE);
+  }
+
+  /** The first step of a machine, when the plan is made or when the machine returns. */
+  static Step assess(Upgrade plan, Observation seen) {
+    var step = new Step(seen.machine(), seen.version(), State.STAGING, "", "");
+    if (seen.presence() == Presence.EARLIER) {
+      return step.with(State.MANUAL, "its release cannot take part");
+    }
+    if (seen.presence() != Presence.HEALTHY || seen.isInstalling()) {
+      return step.with(State.OFF, seen.isInstalling() ? "it is installing another package" : seen.cause());
+    }
+    var facts = seen.facts().orElseThrow();
+    int order = PackageVersions.compare(plan.version(), facts.version());
+    if (order == 0) {
+      return step.with(State.DONE, "");
+    }
+    if (seen.willing().isEmpty()) {
+      return step.with(State.MANUAL,
+          facts.switchedOff() ? "upgrades are switched off by " + Facts.SWITCH : facts.obstacle());
+    }
+    if (plan.rollback()) {
+      return facts.previousVersion().equals(plan.version()) ? step
+          : step.with(State.MANUAL, "it has not kept version " + plan.version());
+    }
+    return order < 0 ? step.with(State.MANUAL, "it runs a newer version")
+        : plan.packages().stream().filter(offered -> offered.fits(facts)).findFirst()
+            .map(offered -> new Step(seen.machine(), seen.version(), State.STAGING, offered.file().sha256(), ""))
+            .orElseGet(() -> step.with(State.MANUAL, noPackage(seen.machine().name(), facts)));
+  }
+
+  static String noPackage(String name, Facts facts) {
+    return "there is no package for " + name + " (" + facts.arch() + ", "
+        + (facts.kind() == PackageKind.DEB ? ".deb" : ".tar.gz") + ")";
+  }
+}

@@ -1,0 +1,12 @@
+package dev.keelson.orchestrator.operations.upgrade;
+
+import dev.keelson.orchestrator.client.files.SharedFile;
+import dev.keelson.orchestrator.upgrade.Facts;
+import dev.keelson.orchestrator.upgrade.PackageKind;
+
+/** A package that the administrator has given to the command. {@code name} is that of its file. */
+public record OfferedPackage(String name, String version, String arch, PackageKind kind, SharedFile file) {
+  boolean fits(Facts facts) {
+    return arch.equals(facts.arch()) && kind == facts.kind();
+  }
+}

@@ -1,0 +1,100 @@
+package dev.keelson.orchestrator.operations.upgrade;
+
+import dev.keelson.api.etcd.PeerRequests;
+import dev.keelson.api.etcd.RunningMember;
+import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.files.FileClient;
+import dev.keelson.orchestrator.client.files.SharedFile;
+import dev.keelson.orchestrator.client.https.HttpsTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.operations.status.ServerEvents;
+import dev.keelson.orchestrator.operations.volume.OwnApi;
+import dev.keelson.orchestrator.operations.witness.ServerDirectory;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.storage.local.LocalStore;
+import dev.keelson.orchestrator.upgrade.LocalUpgrades;
+import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.lifecycle.Closer;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects a server or a witness to upgrades. Do that before the member reports its version: a member that has started
+ * and lacks the peer page counts as an earlier release.
+ */
+public final class ServerUpgrades {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerUpgrades.class);
+
+  private final RunningMember member;
+  private final Settings settings;
+  private final Path kubeconfig;
+  private final StoredUpgrade stored;
+  private final String self;
+
+  /** @param kubeconfig the administrator's */
+  public ServerUpgrades(RunningMember member, Settings settings, Path kubeconfig) {
+    this.member = member;
+    this.settings = settings;
+    this.kubeconfig = kubeconfig;
+    this.stored = new StoredUpgrade(new LocalStore(member.kv(), SystemTime.CLOCK), member.members().clusterId());
+    this.self = Long.toHexString(member.members().selfId());
+  }
+
+  public void startOnServer(ApiServer server, Closer closing) {
+    var local = server.transport(User.SERVER);
+    takeOrders((order, target) -> new FileClient(local).download(file(order), target), closing);
+    var survey = new Survey(new RestClient(closing.add(new OwnApi(local, kubeconfig))), new PeerRequests(settings),
+        self, SystemTime.CLOCK);
+    var name = settings.member().name();
+    var events = new UpgradeEvents(closing.add(ServerEvents.start(server, name, SystemTime.CLOCK)), name);
+    new UpgradeRoutes(stored, request -> {
+      var members = survey.members();
+      return new UpgradePlanner(members, survey.all(members), stored.read()).plan(request);
+    }, server.access(), events).addTo(server.routes());
+    closing.add(stored.follow(new UpgradeDriver(stored, survey, member.members()::leads, events)::run));
+  }
+
+  public void startOnWitness(Closer closing) {
+    takeOrders(this::downloadFromAnyServer, closing);
+  }
+
+  /** The request carries no order: the member reads that from the store. */
+  private void takeOrders(LocalUpgrades.Fetch fetch, Closer closing) {
+    var machine = closing.add(LocalUpgrades.ofThisProcess());
+    member.reports().serve(Survey.PEER_PATH, page -> {
+      try {
+        if (page.equals(Survey.NOTIFY)) {
+          stored.read().flatMap(plan -> plan.orderFor(each -> each.member().equals(self)))
+              .ifPresent(order -> machine.follow(order, fetch));
+        }
+      } catch (RuntimeException failed) {
+        LOG.warn("Failed to read this machine's part of the upgrade; will retry: {}", Causes.of(failed));
+      }
+      return machine.facts().toJson().toString();
+    });
+  }
+
+  private void downloadFromAnyServer(Order order, Path target) throws IOException, InterruptedException {
+    var admin = Kubeconfig.read(kubeconfig);
+    var failure = new IOException("this witness knows no server yet");
+    for (var url : ServerDirectory.read(settings.member().dataDirectory())) {
+      try (var transport = new HttpsTransport(new Kubeconfig(url, admin.tls(), admin.token()), "keelson")) {
+        new FileClient(transport).download(file(order), target);
+        return;
+      } catch (IOException failed) {
+        failure = failed;
+      }
+    }
+    throw failure;
+  }
+
+  private static SharedFile file(Order order) {
+    return new SharedFile(order.sha256(), order.size());
+  }
+}

@@ -1,0 +1,44 @@
+package dev.keelson.orchestrator.operations.upgrade;
+
+import dev.keelson.orchestrator.operations.shared.StoredRecord;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The cluster's latest plan. It is no object of the API, so no permission on objects reaches it. Any thread. */
+final class StoredUpgrade {
+  private final StoredRecord<Entry> record;
+  private final long cluster;
+
+  record Entry(long cluster, Upgrade plan) {}
+
+  StoredUpgrade(ObjectStore store, long cluster) {
+    this.record = new StoredRecord<>(store, "upgrade", Entry.class);
+    this.cluster = cluster;
+  }
+
+  /** Linearizable. */
+  Optional<Upgrade> read() {
+    return record.read().map(this::plan);
+  }
+
+  /** A restored cluster has a new id, and must not continue an upgrade that its backup contains. */
+  private Upgrade plan(Entry entry) {
+    return entry.cluster() == cluster ? entry.plan() : entry.plan().cancel();
+  }
+
+  /** As {@link StoredRecord#updateIf}. */
+  Optional<Upgrade> updateIf(Function<Optional<Upgrade>, Optional<Upgrade>> change) {
+    return record.updateIf(stored -> change.apply(stored.map(this::plan)).map(next -> new Entry(cluster, next)))
+        .map(Entry::plan);
+  }
+
+  /** False if the plan has changed meanwhile, as by a cancellation or another leader. */
+  boolean replace(Upgrade expected, Upgrade next) {
+    return updateIf(stored -> stored.filter(expected::equals).map(_ -> next)).isPresent();
+  }
+
+  AutoCloseable follow(StoredRecord.Reaction reaction) {
+    return record.follow("continue the upgrade", reaction);
+  }
+}

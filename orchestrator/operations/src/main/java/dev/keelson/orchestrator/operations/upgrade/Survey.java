@@ -1,0 +1,154 @@
+package dev.keelson.orchestrator.operations.upgrade;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.keelson.api.etcd.PeerRequests;
+import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.operations.status.MemberHealth;
+import dev.keelson.orchestrator.operations.status.MemberRoutes;
+import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.operations.status.VersionFindings;
+import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
+import dev.keelson.orchestrator.operations.upgrade.Observation.Presence;
+import dev.keelson.orchestrator.operations.upgrade.Step.State;
+import dev.keelson.orchestrator.operations.volume.Agents;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.upgrade.Facts;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/**
+ * Queries machines: members on their peer ports, and agents through the node proxy. Any thread; blocks.
+ *
+ * @param self the id of this server's member
+ */
+record Survey(RestClient client, PeerRequests peers, String self, InstantSource clock) {
+  /** The prefix of a member's pages. */
+  static final String PEER_PATH = "/keelson/upgrade/";
+  /** Makes a member read and follow its order before it reports. */
+  static final String NOTIFY = "notify";
+
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+  private static final int CONCURRENT_MAX = 32;
+
+  List<MemberHealth> members() {
+    return MemberHealth.of(new ServerView("", client.read(MemberRoutes.STATUS)), clock.instant());
+  }
+
+  /** All machines, in the order of an upgrade. This server, at which the administrator works, is the last server. */
+  List<Observation> all(List<MemberHealth> members) {
+    var ordered = members.stream().sorted(Comparator.comparing((MemberHealth each) -> Machine.of(each).role())
+        .thenComparing(each -> each.member().id().equals(self))).toList();
+    var servers = concurrently(ordered, each -> member(Machine.of(each), each, false));
+    var nodes = client.list(Node.TYPE, Selection.ALL).stream().filter(node -> release(node).isPresent()).toList();
+    var agents = concurrently(nodes, node -> agent(node, false, false));
+    var all = new ArrayList<>(servers);
+    for (int i = 0; i < nodes.size(); i++) {
+      var node = nodes.get(i);
+      var agent = agents.get(i);
+      if (IntStream.range(0, servers.size())
+          .noneMatch(j -> sharesMachine(node, agent, ordered.get(j), servers.get(j)))) {
+        all.add(agent);
+      }
+    }
+    return all;
+  }
+
+  private static boolean sharesMachine(Node node, Observation agent, MemberHealth health, Observation server) {
+    if (agent.facts().isPresent() && server.facts().isPresent()) {
+      return agent.facts().get().machine().equals(server.facts().get().machine());
+    }
+    return node.name().equalsIgnoreCase(health.member().name())
+        || (Machines.isServer(node) && Machines.hosts(node, health.peerUrl()));
+  }
+
+  /** Also tells the machines to follow their orders. */
+  List<Observation> poll(List<Step> steps, Quorum quorum) {
+    return concurrently(steps, step -> {
+      var machine = step.machine();
+      boolean installing = step.state() == State.INSTALLING;
+      // A server that has missed its order must not get it later, when another one is down.
+      boolean notify = step.state().isActive() && (!installing || quorum.obstacle(machine).isEmpty());
+      var seen = machine.role() == Role.NODE
+          ? client.find(Node.TYPE, ObjectKey.of(machine.name())).map(node -> agent(node, notify, installing))
+          : quorum.members().stream().filter(each -> each.member().id().equals(machine.member())).findFirst()
+              .map(each -> member(machine, each, notify));
+      return seen.orElseGet(() -> Observation.without(machine, Presence.REMOVED, step.from()));
+    });
+  }
+
+  private Observation member(Machine machine, MemberHealth health, boolean notify) {
+    if (!health.member().responds()) {
+      return Observation.off(machine, health.version(), health.state());
+    }
+    try {
+      var body = peers.post(health.peerUrl(), PEER_PATH + (notify ? NOTIFY : "facts"), ANSWER_MAX);
+      // A member with an order has had the page, and lacks it only while it starts.
+      var seen = body.map(text -> Observation.of(machine, VolumeJson.parse(text, Facts.class)))
+          .orElseGet(() -> notify ? Observation.off(machine, health.version(), "starting")
+              : Observation.without(machine, Presence.EARLIER, health.version()));
+      return health.isHealthy() ? seen : seen.unhealthy(health.state());
+    } catch (IOException | IllegalArgumentException silent) {
+      return Observation.off(machine, health.version(), Causes.ofConnection(silent));
+    }
+  }
+
+  /** @param installing such a node is queried even if it is not Ready, because it may have a failure to report */
+  private Observation agent(Node node, boolean notify, boolean installing) {
+    var machine = Machine.node(node.name());
+    var version = release(node).orElse("unknown");
+    if (version.equals("0.1.0") || version.equals(VersionFindings.EARLIER)) {
+      return Observation.without(machine, Presence.EARLIER, version);
+    }
+    if (!Agents.isUp(node) && !installing) {
+      return Observation.off(machine, version, "not Ready");
+    }
+    var path = "/api/v1/nodes/" + node.name() + "/proxy/upgrade";
+    var query = new FutureTask<>(() ->
+        Observation.of(machine, Facts.of(notify ? client.post(path, VolumeJson.write(Map.of())) : client.read(path))));
+    Thread.startVirtualThread(query);
+    try {
+      return query.get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException failed) {
+      return failed.getCause() instanceof Refusal refusal && refusal.code() == 404 && !notify
+          ? Observation.without(machine, Presence.EARLIER, version)
+          : Observation.off(machine, version, Causes.of(requireNonNull(failed.getCause())));
+    } catch (TimeoutException late) {
+      return Observation.off(machine, version, "no response within " + ANSWER_MAX.toSeconds() + " s");
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      throw new Unreachable("interrupted", ending);
+    } finally {
+      query.cancel(true);
+    }
+  }
+
+  /** Empty for hollow nodes and other kubelets. */
+  private static Optional<String> release(Node node) {
+    return VersionFindings.ofAgent(node.status().nodeInfo());
+  }
+
+  private static <T> List<Observation> concurrently(List<T> items, Function<T, Observation> query) {
+    return items.stream().gather(Gatherers.mapConcurrent(CONCURRENT_MAX, query)).toList();
+  }
+}

@@ -1,0 +1,107 @@
+package dev.keelson.orchestrator.operations.upgrade;
+
+import dev.keelson.orchestrator.operations.status.Report;
+import dev.keelson.orchestrator.operations.status.UpgradeFindings;
+import dev.keelson.orchestrator.operations.upgrade.Step.State;
+import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.PackageKind;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The plan of an upgrade or a rollback, with its progress. The releases before and after both read and write it, so a
+ * new field must be optional.
+ *
+ * @param packages none for a rollback
+ * @param steps in the order of installation
+ * @param waitingFor why the next server may not restart yet, or empty
+ * @param formats the newest data format that each version reads, for the versions that members have run
+ */
+public record Upgrade(String id, String version, List<OfferedPackage> packages, List<Step> steps, String waitingFor,
+    boolean cancelled, Map<String, Integer> formats) {
+  /** Follows from the steps. */
+  public enum Phase {
+    RUNNING,
+    /** Only machines that are off remain. */
+    WAITING,
+    COMPLETE,
+    STOPPED,
+    CANCELLED
+  }
+
+  public Phase phase() {
+    if (cancelled) {
+      return Phase.CANCELLED;
+    }
+    if (!in(State.FAILED).isEmpty()) {
+      return Phase.STOPPED;
+    }
+    if (steps.stream().anyMatch(step -> step.state().isActive())) {
+      return Phase.RUNNING;
+    }
+    return in(State.OFF).isEmpty() ? Phase.COMPLETE : Phase.WAITING;
+  }
+
+  /** Whether a machine may still get an order. */
+  public boolean continues() {
+    return phase() == Phase.RUNNING || phase() == Phase.WAITING;
+  }
+
+  public boolean rollback() {
+    return packages.isEmpty();
+  }
+
+  public List<Step> in(State state) {
+    return steps.stream().filter(step -> step.state() == state).toList();
+  }
+
+  public Optional<OfferedPackage> packageOf(Step step) {
+    return packages.stream().filter(offered -> offered.file().sha256().equals(step.sha256())).findFirst();
+  }
+
+  /** Such as {@code upgrade to 1.2.3}. */
+  public String title() {
+    return (rollback() ? "rollback to " : "upgrade to ") + version;
+  }
+
+  /** Such as {@code stopped at a: ...}; empty unless a machine has failed. */
+  public Optional<String> failure() {
+    return in(State.FAILED).stream().findFirst()
+        .map(step -> "stopped at " + step.machine().name() + ": " + step.note());
+  }
+
+  /** Adds it to {@code keelson status}, unless it is complete or cancelled. */
+  public void addTo(Report report) {
+    if (continues() || phase() == Phase.STOPPED) {
+      var count = ": " + in(State.DONE).size() + " of " + steps.size() + " machines done"
+          + (in(State.OFF).isEmpty() ? "" : ", " + in(State.OFF).size() + " off")
+          + (waitingFor.isEmpty() ? "" : "; " + waitingFor);
+      UpgradeFindings.add(report, phase().name().toLowerCase(Locale.ROOT), version,
+          (rollback() ? "back to " : "to ") + version + failure().map(why -> " " + why).orElse(count));
+    }
+  }
+
+  /** Empty if nothing is required of the machine now. */
+  Optional<Order> orderFor(Predicate<Machine> machine) {
+    return steps.stream().filter(step -> machine.test(step.machine()) && step.state().isActive() && continues())
+        .findFirst().map(step -> {
+          boolean install = step.state() == State.INSTALLING;
+          if (rollback()) {
+            return new Order(id, version, "", 0, PackageKind.NONE, true, install);
+          }
+          var offered = packageOf(step).orElseThrow();
+          return new Order(id, version, step.sha256(), offered.file().size(), offered.kind(), false, install);
+        });
+  }
+
+  Upgrade with(List<Step> next, String obstacle) {
+    return new Upgrade(id, version, packages, next, obstacle, cancelled, formats);
+  }
+
+  Upgrade cancel() {
+    return new Upgrade(id, version, packages, steps, "", true, formats);
+  }
+}
