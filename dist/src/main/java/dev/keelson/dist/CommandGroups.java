@@ -11,9 +11,9 @@ final class CommandGroups {
       new Group("Start a cluster", List.of("init", "join", "check", "up")),
       new Group("Operate a cluster",
           List.of("status", "console", "history", "token", "backup", "volumes", "certs", "secrets", "addons", "crictl",
-              "remove", "reset")),
+              "images", "upgrade", "remove", "reset")),
       new Group("Recover from a failure", List.of("restore", "rejoin", "support-bundle")),
-      new Group("Use the local cluster of \"keelson up\"", List.of("down", "ssh", "ip", "images")),
+      new Group("Use the local cluster of \"keelson up\"", List.of("down", "ssh", "ip")),
       new Group("Follow a tutorial", List.of("lab", "kubectl")),
       new Group("Run one component",
           List.of("server", "agent", "apiserver", "controllers", "scheduler", "hollow")));

@@ -37,6 +37,7 @@ import dev.keelson.setup.install.RestoreCommand;
 import dev.keelson.setup.remove.RemoveCommand;
 import dev.keelson.setup.reset.ResetCommand;
 import dev.keelson.setup.support.SupportBundleCommand;
+import dev.keelson.setup.upgrade.UpgradeCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +87,7 @@ public final class Main implements Callable<Integer> {
       HollowCommand.class,
       ImagesCommand.class,
       BackupCommand.class,
+      UpgradeCommand.class,
       AnyClusterVolumes.class,
       AddonsCommand.class,
       HistoryCommand.class,

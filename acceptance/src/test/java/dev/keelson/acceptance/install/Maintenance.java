@@ -36,13 +36,13 @@ final class Maintenance {
     var machine = site.machine(number);
     boolean isServer = SERVERS.contains(number);
     int backups = isServer ? Integer.parseInt(machine.succeeds(COUNT_BACKUPS + " || true").strip()) : 0;
-    operations.play("Upgrade", machine);
+    operations.play("Upgrade by hand", machine);
     assertTrue(!isServer || Integer.parseInt(machine.succeeds(COUNT_BACKUPS).strip()) > backups,
         "a backup is taken before the upgrade");
 
     // An agent's version reaches its Node a moment after its restart.
     site.machine(1).untilContains(number == MACHINES.getLast() ? " all " + Packages.version() + ";" : " mixed: ",
-        operations.commands("Upgrade 2"));
+        operations.commands("Upgrade by hand 2"));
   }
 
   private void rotateKeys() {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -108,6 +109,11 @@ public final class BackupCommand implements Callable<Integer> {
       description = "Deletes this server's oldest backups, down to --backup-keep. An intact one always stays.")
   void prune(@Mixin ServerOptions options, @Mixin Changing changing) throws IOException, InterruptedException {
     saving(options, changing, true).prune(changing.timeout);
+  }
+
+  /** As {@code keelson backup save --before-upgrade}, but it fails on a machine that is not a server. */
+  public static void saveBeforeUpgrade(Consumer<String> out) throws IOException, InterruptedException {
+    new Saving(new ServerOptions().server(), false, out).save("upgrade", true, Duration.ofMinutes(30));
   }
 
   private Saving saving(ServerOptions options, Changing changing, boolean withVolumes) {

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.operations.status.Topic;
 import dev.keelson.orchestrator.operations.status.VolumeFindings;
+import dev.keelson.orchestrator.operations.upgrade.UpgradeRoutes;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.pki.Kubeconfig;
 import dev.keelson.orchestrator.types.core.v1.Event;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Queries a cluster as its administrator. */
@@ -68,6 +70,7 @@ final class ClusterCheck {
             .thenApply(list -> list.path("items").valueStream().map(Event::of).toList())
             .exceptionally(_ -> List.of()).join());
         addVolumes(report, servers, view.url());
+        addUpgrade(report, servers, view.url());
       }
       Topic.all().forEach(topic -> topic.check(report, view));
     }, () -> unanswered(report, answer.failures(), remedy));
@@ -87,6 +90,13 @@ final class ClusterCheck {
     } catch (CompletionException failed) {
       report.document().put("volumesError", Servers.failure(failed));
     }
+  }
+
+  /** An earlier server has no such route, and a user who may see the status need not be allowed to read it. */
+  private static void addUpgrade(Report report, Servers servers, String url) {
+    var client = servers.client(url);
+    servers.start(url, () -> UpgradeRoutes.decode(client.read(UpgradeRoutes.PATH)))
+        .exceptionally(_ -> Optional.empty()).join().ifPresent(plan -> plan.addTo(report));
   }
 
   static void unanswered(Report report, List<String> failures, String remedy) {

@@ -1,0 +1,127 @@
+package dev.keelson.setup.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.files.FileClient;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.operations.upgrade.OfferedPackage;
+import dev.keelson.orchestrator.operations.upgrade.Upgrade;
+import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
+import dev.keelson.orchestrator.operations.upgrade.UpgradeRequest;
+import dev.keelson.orchestrator.operations.upgrade.UpgradeRoutes;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.setup.status.Installation;
+import dev.keelson.setup.status.Servers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Sends the command's requests to whichever server responds, because each of them restarts in turn. One thread. */
+final class UpgradeClient {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration REQUEST_MAX = Duration.ofMinutes(1);
+  /** A cluster's only server is silent until it has started, or has returned to its previous version. */
+  private static final Duration SILENCE_MAX = Duration.ofMinutes(30);
+
+  private final Servers servers;
+  /** The first has responded last. */
+  private final List<String> urls;
+  private final Consumer<String> out;
+
+  private UpgradeClient(Servers servers, List<String> urls, Consumer<String> out) {
+    this.servers = servers;
+    this.urls = urls;
+    this.out = out;
+  }
+
+  static UpgradeClient connect(Servers servers, Installation installation, boolean needsQuorum, Consumer<String> out)
+      throws IOException, InterruptedException {
+    var answer = servers.ask(ServerView::hasQuorum);
+    if (needsQuorum && answer.view().filter(ServerView::hasQuorum).isEmpty()) {
+      throw new UserError(answer.view().map(ServerView::quorumProblem).orElseGet(
+          () -> "no server responds (" + String.join("; ", answer.failures()) + ")") + ": see \"keelson status\"");
+    }
+    var urls = new LinkedHashSet<>(List.of(Kubeconfig.read(installation.adminKubeconfig()).server()));
+    answer.view().ifPresent(view -> view.members().forEach(member -> member.apiUrl().ifPresent(urls::add)));
+    urls.addAll(installation.knownServers());
+    return new UpgradeClient(servers, new ArrayList<>(urls), out);
+  }
+
+  Optional<Upgrade> current() throws InterruptedException {
+    return call(client -> client.read(UpgradeRoutes.PATH), REQUEST_MAX);
+  }
+
+  Upgrade send(UpgradeRequest request) throws InterruptedException {
+    return call(client -> client.post(UpgradeRoutes.PATH, VolumeJson.write(request)), REQUEST_MAX).orElseThrow();
+  }
+
+  Upgrade cancel() throws InterruptedException {
+    return call(client -> client.post(UpgradeRoutes.CANCEL, VolumeJson.write(Map.of())), REQUEST_MAX).orElseThrow();
+  }
+
+  void upload(Path source, OfferedPackage offered) throws IOException, InterruptedException {
+    out.accept("Copying " + offered.name() + " to the servers");
+    new FileClient(servers.transport(urls.getFirst())).upload(source, offered.file())
+        .forEach(warning -> out.accept("Warning: " + warning));
+  }
+
+  /** Prints the progress and the result. Throws a UserError unless the upgrade succeeds. */
+  void follow(Upgrade started) throws InterruptedException {
+    if (started.phase() == Phase.RUNNING) {
+      out.accept("The servers continue if this command ends; \"keelson upgrade\" follows them again.");
+    }
+    var plan = started;
+    var shown = Set.<String>of();
+    while (true) {
+      var lines = UpgradeText.progress(plan);
+      lines.stream().filter(Predicate.not(shown::contains)).forEach(out);
+      shown = Set.copyOf(lines);
+      if (plan.phase() != Phase.RUNNING) {
+        UpgradeText.result(plan).forEach(out);
+        return;
+      }
+      Thread.sleep(PAUSE);
+      plan = call(client -> client.read(UpgradeRoutes.PATH), SILENCE_MAX).filter(next -> next.id().equals(started.id()))
+          .orElseThrow(() -> new UserError("the " + started.title() + " was replaced: run \"keelson upgrade\" to see"
+              + " the current one"));
+    }
+  }
+
+  /** All requests can be repeated. A server of an earlier release responds with 404. */
+  private Optional<Upgrade> call(Function<RestClient, JsonNode> request, Duration limit) throws InterruptedException {
+    long start = SystemTime.CLOCK.monotonicNanos();
+    for (int failures = 1; ; failures++) {
+      try {
+        return UpgradeRoutes.decode(request.apply(new RestClient(servers.transport(urls.getFirst()))));
+      } catch (Refusal | Unreachable failed) {
+        if (failed instanceof Refusal refused && refused.code() < 500 && !Set.of(404, 429).contains(refused.code())) {
+          throw refused;
+        }
+        if (failures >= urls.size() && SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos()) {
+          throw new UserError("no server of this release responds (" + failed.getMessage() + "): see \"keelson"
+              + " status\", and then run \"keelson upgrade\" to see whether an upgrade is running", failed);
+        }
+        if (failures == urls.size()) {
+          out.accept("Waiting for a server to respond");
+        }
+      }
+      Collections.rotate(urls, -1);
+      Thread.sleep(PAUSE);
+    }
+  }
+}
