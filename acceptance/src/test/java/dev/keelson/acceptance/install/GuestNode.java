@@ -27,9 +27,14 @@ final class GuestNode implements AutoCloseable {
         acceptance/src/test/resources/containers/*.*
       """.formatted(Manifests.FILES);
 
-  private final Site site = Site.ofGuests("node", "docker.io", "docker-cli", "ufw", "dnsmasq", "systemd-resolved",
-      "wireguard-tools", "xfsprogs");
+  private final Site site = newSite();
   private final List<Process> outsiders = new ArrayList<>();
+
+  /** Tests that use it share the build of one disk. */
+  static Site newSite() {
+    return Site.ofGuests("node", "docker.io", "docker-cli", "ufw", "dnsmasq", "systemd-resolved",
+        "wireguard-tools", "xfsprogs");
+  }
 
   /** Installs the package and runs these commands before the guest boots, which takes seconds and not minutes. */
   void install(String... commands) {

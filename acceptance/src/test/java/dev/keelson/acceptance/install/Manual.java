@@ -29,6 +29,10 @@ final class Manual {
   private final Map<String, String> values = new HashMap<>();
   private final Set<String> unplayed = new TreeSet<>();
 
+  static Manual docker() {
+    return new Manual(List.of("start/docker.md"));
+  }
+
   static Manual install() {
     return new Manual(List.of("start/install.md"));
   }
