@@ -4,8 +4,8 @@ import dev.keelson.agent.volume.job.Link;
 import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Job;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import java.io.IOException;
@@ -42,7 +42,7 @@ record VolumeHandlers(VolumeService volumes) {
 
   private static Job job(HttpCall call) {
     try {
-      return VolumeJson.parse(new String(call.body(), StandardCharsets.UTF_8), Job.class);
+      return RecordJson.parse(new String(call.body(), StandardCharsets.UTF_8), Job.class);
     } catch (IllegalArgumentException _) {
       // The parser's message could quote a secret.
       throw new Refusal(Reason.BAD_REQUEST, "the job is malformed or too new; correct it, or upgrade the agent");
@@ -59,6 +59,6 @@ record VolumeHandlers(VolumeService volumes) {
   }
 
   private static void reply(HttpCall call, Object body) {
-    call.respond(200, "application/json", VolumeJson.write(body).toString().getBytes(StandardCharsets.UTF_8));
+    call.respond(200, "application/json", RecordJson.write(body).toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
 import dev.keelson.orchestrator.operations.upgrade.UpgradeRequest;
 import dev.keelson.orchestrator.operations.upgrade.UpgradeRoutes;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.setup.status.Installation;
 import dev.keelson.setup.status.Servers;
 import java.io.IOException;
@@ -67,11 +67,11 @@ final class UpgradeClient {
   }
 
   Upgrade send(UpgradeRequest request) throws InterruptedException {
-    return call(client -> client.post(UpgradeRoutes.PATH, VolumeJson.write(request)), REQUEST_MAX).orElseThrow();
+    return call(client -> client.post(UpgradeRoutes.PATH, RecordJson.write(request)), REQUEST_MAX).orElseThrow();
   }
 
   Upgrade cancel() throws InterruptedException {
-    return call(client -> client.post(UpgradeRoutes.CANCEL, VolumeJson.write(Map.of())), REQUEST_MAX).orElseThrow();
+    return call(client -> client.post(UpgradeRoutes.CANCEL, RecordJson.write(Map.of())), REQUEST_MAX).orElseThrow();
   }
 
   void upload(Path source, OfferedPackage offered) throws IOException, InterruptedException {

@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.operations.volume.Transfers;
 import dev.keelson.orchestrator.value.Names;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Target;
@@ -71,7 +71,7 @@ public abstract class VolumesCommand implements Callable<Integer> {
     }
     connect(client -> {
       var listing = Listing.read(client);
-      print(format.equals("json") ? VolumeJson.write(listing).toPrettyString() : listing.text());
+      print(format.equals("json") ? RecordJson.write(listing).toPrettyString() : listing.text());
     });
     return 0;
   }

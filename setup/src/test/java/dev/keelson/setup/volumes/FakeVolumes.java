@@ -9,11 +9,11 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ public final class FakeVolumes implements Transport {
     var parts = path.split("/", -1);
     if (path.endsWith("/proxy/volumes")) {
       var inventory = inventories.get(parts[1]);
-      return inventory == null ? new Answer(503, Yaml.object("{}")) : new Answer(200, VolumeJson.write(inventory));
+      return inventory == null ? new Answer(503, Yaml.object("{}")) : new Answer(200, RecordJson.write(inventory));
     }
     if (request.target().contains("?limit")) {
       var list = Yaml.object("{items: []}");

@@ -5,7 +5,7 @@ import dev.keelson.agent.linux.BootClock;
 import dev.keelson.agent.volume.home.Gate;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
 
   private Duration journaled(List<Hook> pre, Undo undo, Map<Hook, String> failures, Freeze.Work work)
       throws IOException, InterruptedException {
-    AtomicFile.writeSecret(journal, VolumeJson.write(undo).toString());
+    AtomicFile.writeSecret(journal, RecordJson.write(undo).toString());
     boolean cancelled = false;
     try {
       for (var hook : pre) {
@@ -153,7 +153,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
       return;
     }
     try {
-      var undo = VolumeJson.parse(Files.readString(journal), Undo.class);
+      var undo = RecordJson.parse(Files.readString(journal), Undo.class);
       for (var cgroup : undo.cgroups()) {
         Freezer.thaw(Path.of(cgroup));
       }

@@ -5,9 +5,9 @@ import dev.keelson.agent.volume.jail.Bind;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Repository;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -153,7 +153,7 @@ final class Restic {
 
   private static void report(String line, Consumer<String> percent, Consumer<String> snapshot) {
     try {
-      var report = VolumeJson.parse(line, Report.class);
+      var report = RecordJson.parse(line, Report.class);
       if (!report.snapshot().isEmpty()) {
         snapshot.accept(report.snapshot());
       } else if (report.done() > 0) {
@@ -184,7 +184,7 @@ final class Restic {
   /** Removes the locks if all are stale, and returns whether they were. */
   private boolean unlock() throws IOException, InterruptedException {
     for (var id : read("list", "locks").lines().filter(ID.asMatchPredicate()).toList()) {
-      if (!VolumeJson.parse(read("cat", "lock", id), ResticLock.class).isStale()) {
+      if (!RecordJson.parse(read("cat", "lock", id), ResticLock.class).isStale()) {
         return false;
       }
     }

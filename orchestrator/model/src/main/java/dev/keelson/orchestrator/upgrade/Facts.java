@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 
 /**
  * What a machine reports about its installation and its latest order.
@@ -37,11 +37,11 @@ public record Facts(String machine, Installed installed, String obstacle, boolea
       String version, String arch, PackageKind kind, String prefix, long freeBytes, String previousVersion) {}
 
   public static Facts of(JsonNode json) {
-    return VolumeJson.read(json, Facts.class);
+    return RecordJson.read(json, Facts.class);
   }
 
   public ObjectNode toJson() {
-    return VolumeJson.write(this);
+    return RecordJson.write(this);
   }
 
   public String version() {

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 
 /**
  * What an administrator's plan requires of one machine.
@@ -23,11 +23,11 @@ public record Order(
   }
 
   public static Order of(JsonNode json) {
-    return VolumeJson.read(json, Order.class);
+    return RecordJson.read(json, Order.class);
   }
 
   public ObjectNode toJson() {
-    return VolumeJson.write(this);
+    return RecordJson.write(this);
   }
 
   public Order toInstall() {

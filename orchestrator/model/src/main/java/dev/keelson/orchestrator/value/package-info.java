@@ -1,6 +1,6 @@
 /**
  * Values with their own syntax: names, labels, quantities, times. Reads, writes, checks and compares them.
- * Also the exponential backoff of retries.
+ * Also the exponential backoff of retries, and the JSON of records that programs exchange.
  *
  * <p>Enter at the value that you need. No state. Parsing throws {@link dev.keelson.orchestrator.value.InvalidValue};
  * checks return Kubernetes' messages.

@@ -31,7 +31,7 @@ import dev.keelson.orchestrator.upgrade.Order;
 import dev.keelson.orchestrator.upgrade.PackageKind;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -74,7 +74,7 @@ final class UpgradeRoutesTest {
   }
 
   private static ObjectNode request(String id, boolean dryRun) {
-    return VolumeJson.write(new UpgradeRequest(id, List.of(PACKAGE), false, dryRun));
+    return RecordJson.write(new UpgradeRequest(id, List.of(PACKAGE), false, dryRun));
   }
 
   private Order order(String node) {
@@ -118,7 +118,7 @@ final class UpgradeRoutesTest {
   void neither_a_repeated_request_nor_a_stale_driver_undoes_a_cancellation() {
     var plan = UpgradeRoutes.decode(admin.post(UpgradeRoutes.PATH, request("a", false))).orElseThrow();
     refused(400, () -> admin.post(UpgradeRoutes.PATH, request("b", false)));
-    admin.post(UpgradeRoutes.CANCEL, VolumeJson.write(Map.of()));
+    admin.post(UpgradeRoutes.CANCEL, RecordJson.write(Map.of()));
     admin.post(UpgradeRoutes.PATH, request("a", false));
     assertFalse(stored.replace(plan, plan));
     refused(404, () -> order("n"));

@@ -18,12 +18,12 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Repository;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,12 +153,12 @@ final class TwoNodes implements Transport {
       return new Answer(isOutdated ? 404 : 503, new byte[0]);
     }
     if (reads) {
-      return new Answer(200, VolumeJson.write(new Inventory(Map.of("data", -1L, "log", -1L), List.of())));
+      return new Answer(200, RecordJson.write(new Inventory(Map.of("data", -1L, "log", -1L), List.of())));
     }
-    var job = VolumeJson.parse(new String(request.body(), UTF_8), Job.class);
+    var job = RecordJson.parse(new String(request.body(), UTF_8), Job.class);
     var volume = job.items().getFirst().volume();
     var peer = Optional.of(job.peer().node()).filter(name -> !silent.contains(name)).map(name -> agent(name, volume));
-    return new Answer(200, VolumeJson.write(agent(node, volume).handle(job, () -> state(volume).transfer(), peer)));
+    return new Answer(200, RecordJson.write(agent(node, volume).handle(job, () -> state(volume).transfer(), peer)));
   }
 
   @Override

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.client.files;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +24,6 @@ public record FileClient(Transport transport) {
   /** Below the API server's limit for a request body. */
   private static final int UPLOAD_PIECE_BYTES = 2 << 20;
   private static final Backoff POLLING = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   /** Which servers a request is for: the one that receives it, or all. */
   public enum Scope { SERVER, CLUSTER }
@@ -64,7 +62,7 @@ public record FileClient(Transport transport) {
   /** Asks servers to get a copy, without waiting for it. With {@code retry}, they forget an earlier failure. */
   public List<ServerCopy> copy(SharedFile file, Scope scope, boolean retry) throws IOException, InterruptedException {
     var answer = send("POST", file, "local=" + (scope == Scope.SERVER) + "&retry=" + retry, new byte[0]);
-    return List.of(JSON.readValue(answer.body(), ServerCopy[].class));
+    return List.of(RecordJson.decode(answer.body(), ServerCopy[].class));
   }
 
   /** Gives the target this content, atomically. After a failure, another call resumes the transfer. */
@@ -102,7 +100,8 @@ public record FileClient(Transport transport) {
 
   private static Optional<String> message(Transport.Answer answer) {
     try {
-      return Optional.of(Status.of(JSON.readTree(answer.body())).message()).filter(text -> !text.isEmpty());
+      return Optional.of(Status.of(RecordJson.decode(answer.body(), JsonNode.class)).message())
+          .filter(text -> !text.isEmpty());
     } catch (IOException notJson) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.volume.data;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +45,7 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
   /** Empty if the annotation is malformed: one edited volume must not stop a scheduler or an agent. */
   public static Optional<Transfer> parse(String annotation) {
     try {
-      return annotation.isEmpty() ? Optional.empty() : Optional.of(VolumeJson.parse(annotation, Transfer.class));
+      return annotation.isEmpty() ? Optional.empty() : Optional.of(RecordJson.parse(annotation, Transfer.class));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
@@ -84,7 +85,7 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
   /** Returns a copy of the volume with this state. */
   public PersistentVolume annotate(PersistentVolume volume) {
     var annotated = volume.copy();
-    annotated.editMetadata().editAnnotations().put(ANNOTATION, VolumeJson.write(this).toString());
+    annotated.editMetadata().editAnnotations().put(ANNOTATION, RecordJson.write(this).toString());
     return annotated;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,20 +19,20 @@ final class VolumeJsonTest {
   void a_job_is_sent_with_its_secrets_and_printed_without() {
     var job = new Job("j", Job.Kind.RESTORE, "t", List.of(new Item("pv", 1, true, "pv", "secret", List.of("s"))),
         new Repository("s3://b", "e", "r", Map.of("KEY", "secret"), ""), new Peer("n", "::1", 1, "secret"));
-    assertEquals(job, VolumeJson.parse(VolumeJson.write(job).toString(), Job.class));
+    assertEquals(job, RecordJson.parse(RecordJson.write(job).toString(), Job.class));
     assertFalse(job.toString().contains("secret"));
   }
 
   @Test
   void absent_fields_are_empty_and_unknown_ones_are_ignored() {
     assertEquals(new Job("", Job.Kind.SEAL, "", List.of(), Repository.NONE, Peer.NONE),
-        VolumeJson.parse("{\"kind\":\"SEAL\",\"id\":null,\"repository\":{},\"later\":1}", Job.class));
+        RecordJson.parse("{\"kind\":\"SEAL\",\"id\":null,\"repository\":{},\"later\":1}", Job.class));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "{", "null", "{}", "{\"kind\":\"X\"}", "{\"kind\":\"SEAL\",\"items\":[null]}"})
   void malformed_input_is_refused(String text) {
-    assertThrows(IllegalArgumentException.class, () -> VolumeJson.parse(text, Job.class));
+    assertThrows(IllegalArgumentException.class, () -> RecordJson.parse(text, Job.class));
     assertEquals(Optional.empty(), Transfer.parse(text));
   }
 

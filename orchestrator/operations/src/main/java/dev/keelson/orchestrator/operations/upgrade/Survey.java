@@ -20,7 +20,7 @@ import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.upgrade.Facts;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -104,7 +104,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
     try {
       var body = peers.post(health.peerUrl(), PEER_PATH + (notify ? NOTIFY : "facts"), ANSWER_MAX);
       // A member with an order has had the page, and lacks it only while it starts.
-      var seen = body.map(text -> Observation.of(machine, VolumeJson.parse(text, Facts.class)))
+      var seen = body.map(text -> Observation.of(machine, RecordJson.parse(text, Facts.class)))
           .orElseGet(() -> notify ? Observation.off(machine, health.version(), "starting")
               : Observation.without(machine, Presence.EARLIER, health.version()));
       return health.isHealthy() ? seen : seen.unhealthy(health.state());
@@ -125,7 +125,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
     }
     var path = "/api/v1/nodes/" + node.name() + "/proxy/upgrade";
     var query = new FutureTask<>(() ->
-        Observation.of(machine, Facts.of(notify ? client.post(path, VolumeJson.write(Map.of())) : client.read(path))));
+        Observation.of(machine, Facts.of(notify ? client.post(path, RecordJson.write(Map.of())) : client.read(path))));
     Thread.startVirtualThread(query);
     try {
       return query.get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);

@@ -8,10 +8,10 @@ import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ public record Agents(RestClient client) {
   }
 
   public Inventory inventory(String node) throws IOException, InterruptedException {
-    return call(node, () -> VolumeJson.read(client.read(path(node)), Inventory.class));
+    return call(node, () -> RecordJson.read(client.read(path(node)), Inventory.class));
   }
 
   /** Starts the job unless the agent knows it. Blocks for a second if it is still running; throws if it has failed. */
@@ -100,7 +100,7 @@ public record Agents(RestClient client) {
       throw new IOException(unverifiable(node));
     }
     var state =
-        call(node, () -> VolumeJson.read(client.post(path(node) + "/jobs", VolumeJson.write(job)), JobState.class));
+        call(node, () -> RecordJson.read(client.post(path(node) + "/jobs", RecordJson.write(job)), JobState.class));
     if (state.state() == JobState.State.FAILED) {
       throw new IOException("node " + node + ": " + printable(state.message()));
     }

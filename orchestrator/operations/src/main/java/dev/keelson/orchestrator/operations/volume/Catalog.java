@@ -10,11 +10,11 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -110,14 +110,14 @@ public record Catalog(ApiClient client) {
   }
 
   private static ConfigMap withRecord(ConfigMap old, BackupRecord backups) {
-    var map = old.copy().setData(Map.of(RECORD, VolumeJson.write(backups).toString()));
+    var map = old.copy().setData(Map.of(RECORD, RecordJson.write(backups).toString()));
     map.editMetadata().setName(key(backups.volume()).name()).editLabels().put(LABEL, "true");
     return map;
   }
 
   private static BackupRecord read(ConfigMap map) {
     try {
-      return VolumeJson.parse(map.data().getOrZero(RECORD), BackupRecord.class);
+      return RecordJson.parse(map.data().getOrZero(RECORD), BackupRecord.class);
     } catch (IllegalArgumentException malformed) {
       throw new UserError("ConfigMap " + ObjectKey.of(map) + " is malformed; correct or delete it", malformed);
     }

@@ -10,9 +10,9 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -93,10 +93,10 @@ record TransferSecret(ApiClient client, String id) {
   }
 
   private static Map<String, byte[]> data(Content content) {
-    return Map.of(KEY, VolumeJson.write(content).toString().getBytes(UTF_8));
+    return Map.of(KEY, RecordJson.write(content).toString().getBytes(UTF_8));
   }
 
   private static Content content(Secret secret) {
-    return VolumeJson.parse(new String(secret.data().getOrZero(KEY), UTF_8), Content.class);
+    return RecordJson.parse(new String(secret.data().getOrZero(KEY), UTF_8), Content.class);
   }
 }

@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.operations.upgrade.Observation.Presence;
 import dev.keelson.orchestrator.upgrade.Facts;
 import dev.keelson.orchestrator.upgrade.Order;
 import dev.keelson.orchestrator.upgrade.PackageKind;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
+import dev.keelson.orchestrator.value.RecordJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ final class ModelCluster {
   }
 
   private List<MemberHealth> members() {
-    var status = VolumeJson.write(Map.of("quorum", true));
+    var status = RecordJson.write(Map.of("quorum", true));
     facts.keySet().stream().filter(name -> !name.startsWith("n")).forEach(name -> {
       var entry = status.withArrayProperty("members").addObject().put("id", name).put("name", name)
           .put("witness", name.startsWith("w"));

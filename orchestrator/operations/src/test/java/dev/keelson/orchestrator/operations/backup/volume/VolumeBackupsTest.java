@@ -15,12 +15,12 @@ import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.orchestrator.volume.data.VolumeJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,8 +62,8 @@ final class VolumeBackupsTest implements Transport {
     }
     var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
     if (path.endsWith("/jobs")) {
-      jobs.add(VolumeJson.read(body, Job.class));
-      return new Answer(200, VolumeJson.write(new JobState(outcome, message, jobs.getLast().items().stream()
+      jobs.add(RecordJson.read(body, Job.class));
+      return new Answer(200, RecordJson.write(new JobState(outcome, message, jobs.getLast().items().stream()
           .collect(Collectors.toMap(Item::volume, _ -> "%08d".formatted(jobs.size()))))));
     }
     ApiObject.of(body).editMetadata().setNamespace("kube-system");

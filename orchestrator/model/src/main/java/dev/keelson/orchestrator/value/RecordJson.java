@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.volume.data;
+package dev.keelson.orchestrator.value;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -9,17 +9,18 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Converts the records of this package to and from JSON. Unknown fields are ignored and absent ones are empty, so that
- * releases can add fields. Malformed input causes an {@link IllegalArgumentException}.
+ * Converts records to and from JSON. Unknown fields are ignored and absent ones are empty, so that releases can add
+ * fields. Malformed input causes an {@link IllegalArgumentException}, except in {@link #decode}.
  */
-public final class VolumeJson {
+public final class RecordJson {
   private static final ObjectMapper JSON = mapper();
 
-  private VolumeJson() {}
+  private RecordJson() {}
 
   private static ObjectMapper mapper() {
     var mapper = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -47,5 +48,10 @@ public final class VolumeJson {
     } catch (JsonProcessingException malformed) {
       throw new IllegalArgumentException("malformed " + type.getSimpleName() + ": expected JSON", malformed);
     }
+  }
+
+  /** For the body of a response, which may also be an array. */
+  public static <T> T decode(byte[] json, Class<T> type) throws IOException {
+    return JSON.readValue(json, type);
   }
 }
