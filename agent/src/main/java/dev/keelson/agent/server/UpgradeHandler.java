@@ -3,7 +3,6 @@ package dev.keelson.agent.server;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.files.FileClient;
-import dev.keelson.orchestrator.client.files.SharedFile;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.upgrade.LocalUpgrades;
 import dev.keelson.orchestrator.upgrade.Order;
@@ -28,8 +27,7 @@ public record UpgradeHandler(LocalUpgrades upgrades, Transport servers) {
 
   private void followOrder() {
     try {
-      upgrades.follow(Order.of(new RestClient(servers).read(Order.PATH)),
-          (order, file) -> new FileClient(servers).download(new SharedFile(order.sha256(), order.size()), file));
+      upgrades.follow(Order.of(new RestClient(servers).read(Order.PATH)), new FileClient(servers)::download);
     } catch (Refusal refused) {
       if (refused.code() != 404) {
         throw refused;

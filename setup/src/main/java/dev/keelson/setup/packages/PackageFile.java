@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.ar.ArArchiveInputStream;
 
 /** A {@code .deb} or {@code .tar.gz} of Keelson that was read to its end. Only its content counts, not its name. */
-public record PackageFile(Path file, PackageKind kind, String version, String arch, String sha256, long size) {
+public record PackageFile(Path file, PackageKind kind, String version, String arch, SharedFile content) {
   private static final String DEB_MAGIC = "!<arch>\n";
   private static final String GZIP_MAGIC = "\037\213";
   private static final Pattern DIRECTORY = Pattern.compile("keelson_([^_]+)_([a-z0-9]+)/");
@@ -103,8 +103,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
       throw new UserError(file + " is labelled with the architecture " + arch + ", but its Java runtime is for "
           + contents.runtimeArch() + "; download or build it again");
     }
-    var hashed = SharedFile.of(file);
-    return new PackageFile(file, kind, version, arch, hashed.sha256(), hashed.size());
+    return new PackageFile(file, kind, version, arch, SharedFile.of(file));
   }
 
   private static UserError foreign(Path file, String cause) {

@@ -3,7 +3,6 @@ package dev.keelson.setup.upgrade;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.files.SharedFile;
 import dev.keelson.orchestrator.operations.upgrade.OfferedPackage;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
 import dev.keelson.orchestrator.operations.upgrade.UpgradeRequest;
@@ -112,7 +111,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     for (var file : files) {
       var read = PackageFile.read(file);
       packages.put(new OfferedPackage(String.valueOf(file.getFileName()), read.version(), read.arch(), read.kind(),
-          new SharedFile(read.sha256(), read.size())), file);
+          read.content()), file);
     }
     return packages;
   }

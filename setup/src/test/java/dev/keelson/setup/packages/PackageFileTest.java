@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.files.SharedFile;
 import dev.keelson.orchestrator.upgrade.PackageKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +58,8 @@ final class PackageFileTest {
       """)
   void a_package_is_identified_by_its_content(String commands, PackageKind kind, String version) throws Exception {
     var file = build(commands);
-    assertEquals(new PackageFile(file, kind, version, "arm64", Sha256.hex(Files.readAllBytes(file)), Files.size(file)),
+    assertEquals(new PackageFile(file, kind, version, "arm64",
+            new SharedFile(Sha256.hex(Files.readAllBytes(file)), Files.size(file))),
         PackageFile.read(file));
   }
 

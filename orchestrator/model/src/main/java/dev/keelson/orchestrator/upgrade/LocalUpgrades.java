@@ -31,7 +31,7 @@ public final class LocalUpgrades implements AutoCloseable {
   /** Downloads the package of an order. */
   @FunctionalInterface
   public interface Fetch {
-    void to(Order order, Path file) throws IOException, InterruptedException;
+    void to(SharedFile file, Path target) throws IOException, InterruptedException;
   }
 
   /** @param after the order that the script knew at the time; a later one supersedes this progress */
@@ -137,7 +137,7 @@ public final class LocalUpgrades implements AutoCloseable {
     }
     script.createDirectory();
     try {
-      if (!isFetched(order)) {
+      if (!order.file().matches(script.fetched())) {
         download(order, fetch);
       }
       script.run("check");
@@ -151,7 +151,7 @@ public final class LocalUpgrades implements AutoCloseable {
     for (int attempt = 1; ; attempt++) {
       try {
         Files.deleteIfExists(script.fetched());
-        fetch.to(order, script.fetched());
+        fetch.to(order.file(), script.fetched());
         break;
       } catch (IOException failed) {
         if (attempt == FETCHES_MAX) {
@@ -160,15 +160,9 @@ public final class LocalUpgrades implements AutoCloseable {
         Thread.sleep(retryDelay);
       }
     }
-    if (!isFetched(order)) {
+    if (!order.file().matches(script.fetched())) {
       throw new IOException("the fetched package does not have the checksum " + order.sha256());
     }
-  }
-
-  private boolean isFetched(Order order) throws IOException {
-    var file = script.fetched();
-    return Files.exists(file) && Files.size(file) == order.size()
-        && SharedFile.of(file).sha256().equals(order.sha256());
   }
 
   /** Cancels a download. An installation goes on. */

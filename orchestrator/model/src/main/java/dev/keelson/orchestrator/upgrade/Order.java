@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.files.SharedFile;
 import dev.keelson.orchestrator.value.RecordJson;
 
 /**
@@ -28,6 +29,11 @@ public record Order(
 
   public ObjectNode toJson() {
     return RecordJson.write(this);
+  }
+
+  /** The package; a rollback has none. */
+  SharedFile file() {
+    return new SharedFile(sha256, size);
   }
 
   public Order toInstall() {

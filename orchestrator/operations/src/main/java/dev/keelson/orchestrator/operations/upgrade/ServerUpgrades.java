@@ -16,7 +16,6 @@ import dev.keelson.orchestrator.operations.witness.ServerDirectory;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.storage.local.LocalStore;
 import dev.keelson.orchestrator.upgrade.LocalUpgrades;
-import dev.keelson.orchestrator.upgrade.Order;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
@@ -48,7 +47,7 @@ public final class ServerUpgrades {
 
   public void startOnServer(ApiServer server, Closer closing) {
     var local = server.transport(User.SERVER);
-    takeOrders((order, target) -> new FileClient(local).download(file(order), target), closing);
+    takeOrders(new FileClient(local)::download, closing);
     var survey = new Survey(new RestClient(closing.add(new OwnApi(local, kubeconfig))), new PeerRequests(settings),
         self, SystemTime.CLOCK);
     var name = settings.member().name();
@@ -80,21 +79,17 @@ public final class ServerUpgrades {
     });
   }
 
-  private void downloadFromAnyServer(Order order, Path target) throws IOException, InterruptedException {
+  private void downloadFromAnyServer(SharedFile file, Path target) throws IOException, InterruptedException {
     var admin = Kubeconfig.read(kubeconfig);
     var failure = new IOException("this witness knows no server yet");
     for (var url : ServerDirectory.read(settings.member().dataDirectory())) {
       try (var transport = new HttpsTransport(new Kubeconfig(url, admin.tls(), admin.token()), "keelson")) {
-        new FileClient(transport).download(file(order), target);
+        new FileClient(transport).download(file, target);
         return;
       } catch (IOException failed) {
         failure = failed;
       }
     }
     throw failure;
-  }
-
-  private static SharedFile file(Order order) {
-    return new SharedFile(order.sha256(), order.size());
   }
 }
