@@ -32,6 +32,8 @@ public final class Product {
     return switch (javaName) {
       case "x86_64" -> "amd64";
       case "aarch64" -> "arm64";
+      case "loongarch64" -> "loong64";
+      case "x86", "i386" -> "386";
       default -> javaName;
     };
   }

@@ -1,10 +1,10 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.eviction.Threshold;
-import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.runtime.archive.ImageArchives;
 import dev.keelson.agent.runtime.archive.SharedArchives;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.RestClient;
@@ -38,7 +38,7 @@ final class NodeSharedImages {
     boolean isNew = Files.notExists(directory(settings));
     var client = new RestClient(api);
     var follower = parts.add(new CatalogFollower(client));
-    follower.start(new SharedArchives(directory(settings), LinuxMachine.architecture(),
+    follower.start(new SharedArchives(directory(settings), Product.architecture(),
         new FileClient(api).source(FileClient.Scope.CLUSTER), archives, capacity -> reserve(settings, capacity),
         report -> {
           var patch = Node.empty();

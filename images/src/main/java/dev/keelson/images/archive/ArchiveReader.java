@@ -1,5 +1,6 @@
 package dev.keelson.images.archive;
 
+import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
@@ -27,7 +28,7 @@ public final class ArchiveReader {
    */
   public static Map<ImageName, Image> read(String source, InputStream in, Scratch scratch) throws IOException {
     var images = new LinkedHashMap<ImageName, Image>();
-    read(source, in, scratch, List.of(Image.architecture()))
+    read(source, in, scratch, List.of(Product.architecture()))
         .forEach((name, variants) -> images.put(name, variants.values().iterator().next()));
     return images;
   }

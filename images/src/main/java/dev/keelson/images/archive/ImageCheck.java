@@ -3,6 +3,7 @@ package dev.keelson.images.archive;
 import static dev.keelson.images.archive.BadArchive.shown;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.base.Product;
 import dev.keelson.base.Sha256;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
@@ -16,7 +17,7 @@ import java.util.Collection;
 
 /** The checks that both archive formats share. */
 final class ImageCheck {
-  static final String PLATFORM = "linux/" + Image.architecture();
+  static final String PLATFORM = "linux/" + Product.architecture();
 
   private ImageCheck() {}
 

@@ -1,6 +1,7 @@
 package dev.keelson.images.build;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Product;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Json;
@@ -14,7 +15,7 @@ public final class ImageSettings {
   private static final String CREATED = "1970-01-01T00:00:00Z";
 
   private final ObjectNode settings = Json.object();
-  private String architecture = Image.architecture();
+  private String architecture = Product.architecture();
 
   public ImageSettings() {
     env("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");

@@ -1,6 +1,6 @@
 package dev.keelson.images.build;
 
-import dev.keelson.images.oci.Image;
+import dev.keelson.base.Product;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param emulator the command that runs its programs, or empty
  */
 public record Target(String architecture, Path root, String compiler, List<String> emulator) {
-  public static final Target HOST = new Target(Image.architecture(), Path.of("/"), "cc", List.of());
+  public static final Target HOST = new Target(Product.architecture(), Path.of("/"), "cc", List.of());
 
   public static Target arm64(Path root) {
     return new Target("arm64", root, "aarch64-linux-gnu-gcc", List.of("qemu-aarch64", "-L", root.toString()));

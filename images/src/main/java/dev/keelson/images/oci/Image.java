@@ -21,15 +21,4 @@ public record Image(Blob manifest, Blob config, List<Blob> layers) {
   public List<Blob> blobs() {
     return Stream.concat(layers.stream(), Stream.of(config, manifest)).toList();
   }
-
-  /** The architecture of this machine, as images name it. */
-  public static String architecture() {
-    var java = System.getProperty("os.arch");
-    return switch (java) {
-      case "aarch64" -> "arm64";
-      case "loongarch64" -> "loong64";
-      case "x86", "i386" -> "386";
-      default -> java;
-    };
-  }
 }

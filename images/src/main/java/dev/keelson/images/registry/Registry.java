@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.keelson.base.Product;
 import dev.keelson.images.oci.Blob;
-import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -116,7 +116,7 @@ public final class Registry implements AutoCloseable {
 
   private boolean needsSample(ImageName name) {
     var host = REAL_HOSTS.get(name.registry());
-    return host != null && (Originals.isUnusable(name, Image.architecture()) || isDown(host));
+    return host != null && (Originals.isUnusable(name, Product.architecture()) || isDown(host));
   }
 
   private boolean isDown(String host) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.keelson.base.Product;
 import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
 import dev.keelson.images.build.Machine;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ArchiveTest {
   private static final ImageName APP = ImageName.of("app:1");
-  private static final String HERE = Image.architecture();
+  private static final String HERE = Product.architecture();
   private static final String LAYER = "the content of a layer";
   private static final String LINK = "-> ";
 

@@ -1,6 +1,7 @@
 package dev.keelson.localcluster.images;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.archive.ArchiveWriter;
@@ -43,7 +44,7 @@ public record ClusterImages(
     Transport api, Path workspace, Optional<ImageTarget> machine, Consumer<String> results, Consumer<String> notes) {
   /** Nodes of any of them may join later. */
   private static final List<String> ARCHITECTURES =
-      Stream.of(Image.architecture(), "amd64", "arm64").distinct().toList();
+      Stream.of(Product.architecture(), "amd64", "arm64").distinct().toList();
   /** Enough for an agent to reconnect. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
   private static final Duration POLL_PERIOD = Duration.ofMillis(500);
@@ -177,7 +178,7 @@ public record ClusterImages(
     var images = new LinkedHashMap<ImageName, Image>();
     for (var name : names) {
       var variants = variants(name);
-      var chosen = variants.stream().filter(variant -> variant.architecture().equals(Image.architecture()))
+      var chosen = variants.stream().filter(variant -> variant.architecture().equals(Product.architecture()))
           .findFirst().or(() -> variants.stream().findFirst());
       if (chosen.isPresent()) {
         var archive = scratch.file("download");

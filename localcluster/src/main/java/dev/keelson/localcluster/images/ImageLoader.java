@@ -3,6 +3,7 @@ package dev.keelson.localcluster.images;
 import static java.util.stream.Collectors.joining;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.FileSync;
@@ -49,7 +50,7 @@ public final class ImageLoader {
     var archives = new ArchiveFiles(files, standardInput);
     var images = new LinkedHashMap<ImageName, Image>();
     change(scratch -> {
-      archives.read(List.of(Image.architecture()), scratch, notes)
+      archives.read(List.of(Product.architecture()), scratch, notes)
           .forEach((name, variants) -> images.put(name, variants.values().iterator().next()));
       install(images);
     });

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Blob;
@@ -104,7 +105,7 @@ final class ClusterImagesTest {
     try (var scratch = Scratch.temporary()) {
       ArchiveWriter.write(cluster().fetch(List.of(APP), scratch), directory.resolve("saved"));
     }
-    assertEquals(-1, Files.mismatch(directory.resolve(Image.architecture()), directory.resolve("saved")));
+    assertEquals(-1, Files.mismatch(directory.resolve(Product.architecture()), directory.resolve("saved")));
 
     assertThrows(UserError.class, () -> cluster().remove(List.of(APP, ImageName.of("other:1"))));
     cluster().remove(List.of(APP));

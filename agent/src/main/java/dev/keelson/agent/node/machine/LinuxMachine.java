@@ -2,6 +2,7 @@ package dev.keelson.agent.node.machine;
 
 import dev.keelson.agent.node.MachineIds;
 import dev.keelson.agent.node.NodeInfo.Machine;
+import dev.keelson.base.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,12 +86,8 @@ public final class LinuxMachine {
    * @param kubeletVersion the version of Kubernetes that this agent is as good as
    */
   public Machine machine(String runtime, String kubeletVersion) throws IOException {
-    return new Machine(architecture(), files.kernelVersion(), files.osImage(), runtime, kubeletVersion,
+    return new Machine(Product.architecture(), files.kernelVersion(), files.osImage(), runtime, kubeletVersion,
         files.swap().capacity());
-  }
-
-  public static String architecture() {
-    return SystemFiles.architecture();
   }
 
   /** Memory and storage are written in Ki, as kubelet does; the rest are plain numbers. */

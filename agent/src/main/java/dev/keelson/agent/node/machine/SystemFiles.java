@@ -102,16 +102,6 @@ final class SystemFiles {
     return name.find() ? name.group(1) : "Linux";
   }
 
-  /** As Go calls it, and so images and labels. */
-  static String architecture() {
-    var name = System.getProperty("os.arch");
-    return switch (name) {
-      case "x86_64" -> "amd64";
-      case "aarch64" -> "arm64";
-      default -> name;
-    };
-  }
-
   /** Some files of the kernel's give all they have to the first read, and that must not ask for a single byte. */
   private static String line(Path file, String absent) throws IOException {
     if (!Files.isReadable(file)) {
