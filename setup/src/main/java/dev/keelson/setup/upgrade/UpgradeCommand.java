@@ -6,6 +6,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.upgrade.OfferedPackage;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
 import dev.keelson.orchestrator.operations.upgrade.UpgradeRequest;
+import dev.keelson.orchestrator.upgrade.OpenJars;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.backup.BackupCommand;
 import dev.keelson.setup.machine.MachineLayout;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       throw new ParameterException(requireNonNull(spec).commandLine(), "--dry-run needs PACKAGE or --rollback");
     }
     Logs.start("off", List.of(), false); // the store and the API client log
-    openAllJars();
+    OpenJars.keep(ClassLoader.getSystemClassLoader());
     var server = server();
     var packages = readPackages();
     try (var servers = server.open(Servers.PATIENT)) {
@@ -87,11 +87,6 @@ public final class UpgradeCommand implements Callable<Integer> {
       }
     }
     return 0;
-  }
-
-  /** The upgrade replaces this program's files while it runs. An open jar stays readable. */
-  private static void openAllJars() throws IOException {
-    var _ = Collections.list(ClassLoader.getSystemResources("META-INF/MANIFEST.MF"));
   }
 
   private static Target.Server server() throws IOException {

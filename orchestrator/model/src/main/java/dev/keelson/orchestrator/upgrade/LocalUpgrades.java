@@ -104,6 +104,7 @@ public final class LocalUpgrades implements AutoCloseable {
       stage(order, stored, fetch);
       if (order.install()) {
         LOG.info("Installing version {}; see \"journalctl -u keelson-upgrade\"", order.version());
+        OpenJars.keep(ClassLoader.getSystemClassLoader());
         script.run("start", order.id(), order.version(), order.rollback() ? "previous" : "fetched");
       }
       progress = new Progress(order.id(), stored.orderId(), State.STAGED, "");
