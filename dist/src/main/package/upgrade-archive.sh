@@ -34,7 +34,8 @@ install_package() {
     installer=$(find "$unpacked/tree" -maxdepth 2 -name install.sh | head -n 1)
     installer=${installer:-$unpacked/install.sh}
     echo "$2" >"${installer%/*}/lib/package-version"
-    [ $# = 2 ] || rm -rf "$home" "$home.old"
+    # Moved into place, because install.sh's copy may not fit on the disk.
+    [ $# = 2 ] || { rm -rf "$home" "$home.old" && mv "${installer%/*}" "$home" && installer=$home/install.sh; }
     bounded "$installer" --prefix="$prefix/"
   }
   failed=$?

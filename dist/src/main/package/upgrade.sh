@@ -181,7 +181,7 @@ clean_up() {
 }
 
 refuse() {
-  put "$job/step" save
+  rm -f "$job/step" && sync "$job"
   rm -rf "$work/saved"
   finish FAILED "$1; nothing was changed"
 }
@@ -198,15 +198,25 @@ save() {
     refuse "failed to save the installed version ($(printf '%s\n' "$said" | summary))"
 }
 
+# abandon first|second REASON: dpkg and install.sh keep the installed version if they cannot write the new one. On a
+# full disk, a return would fail too, and could damage it.
+abandon() {
+  saved=$(get "$work/saved/version")
+  if [ "$1" = first ] && [ "$saved" != "$version" ] && [ "$(installed_version)" = "$saved" ] && [ -z "$(obstacle)" ]; then
+    refuse "$2"
+  fi
+  go_back "$2"
+}
+
 # attempt first|second
 attempt() {
-  put "$job/step" "$1" || go_back "$work is not writable"
+  put "$job/step" "$1" || abandon "$1" "$work is not writable"
   report INSTALLING "installing $version"
   install_package "$work/$source/package" "$version"
   case $?:$1 in
     0:*) ;;
     "$locked:first") refuse "$problem" ;;
-    *) go_back "$problem" ;;
+    *) abandon "$1" "$problem" ;;
   esac
   bounded "$home/bin/keelson" --version || go_back "it does not start: $problem"
   report INSTALLING "waiting until $version is healthy"
@@ -254,7 +264,7 @@ run() {
   programs=$(get "$job/programs")
   step=$(get "$job/step")
   case $limit in 0* | *[!0-9]*)
-    [ "${step:-save}" != save ] || refuse "KEELSON_UPGRADE_TIMEOUT in /etc/default/keelson-upgrade is not a number of seconds"
+    [ -n "$step" ] || refuse "KEELSON_UPGRADE_TIMEOUT in /etc/default/keelson-upgrade is not a number of seconds"
     limit=300
     ;;
   esac

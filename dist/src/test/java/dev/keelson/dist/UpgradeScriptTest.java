@@ -89,6 +89,20 @@ final class UpgradeScriptTest {
     assertSettled(run(kind, "fetch 2.0" + cut + "order b 2.0; run_unit; outcome"), "DONE", "2.0", "installed 2.0");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"deb", "archive"})
+  void nothing_is_restarted_if_the_package_cannot_be_unpacked(String kind) throws Exception {
+    assertLines(run(kind, "set_up; fetch 2.0; truncate -s 2000 $work/fetched/package; order a 2.0; outcome"),
+        "state=FAILED", "message=.*nothing was changed", "version=1.0", "obstacle=", "running=");
+  }
+
+  @Test
+  void an_archive_returns_without_space_for_a_second_copy() throws Exception {
+    assertSettled(run("archive", """
+        set_up; fetch 2.0 'ln -sf /bin/false $DPKG_ROOT/fake/cp; exit 1'; order a 2.0; outcome"""),
+        "FAILED", "1.0", ".*returned to 1.0");
+  }
+
   @Test
   void an_edited_conffile_survives_a_return_and_the_next_upgrade() throws Exception {
     assertLines(run("deb", """

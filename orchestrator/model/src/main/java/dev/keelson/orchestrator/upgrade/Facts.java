@@ -31,6 +31,7 @@ public record Facts(String machine, Installed installed, String obstacle, boolea
   /**
    * The installed package.
    *
+   * @param freeBytes without the disk's reserve, so it may be negative
    * @param previousVersion what a rollback would install, or empty
    */
   public record Installed(

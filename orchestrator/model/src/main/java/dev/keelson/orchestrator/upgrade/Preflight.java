@@ -27,9 +27,8 @@ final class Preflight {
     if (PackageVersions.compare(order.version(), facts.version()) < 0) {
       return Optional.of("version " + order.version() + " is older than the installed " + facts.version());
     }
-    long needed = Order.spaceNeeded(order.size());
-    return facts.freeBytes() >= needed ? Optional.empty()
-        : Optional.of("the upgrade needs " + (needed >> 20) + " MiB of disk space in /var/lib and "
-            + facts.installed().prefix() + ", but only " + (facts.freeBytes() >> 20) + " MiB are free");
+    long missing = Order.spaceNeeded(order.size()) - facts.freeBytes();
+    return missing <= 0 ? Optional.empty() : Optional.of("the upgrade needs another " + Math.ceilDiv(missing, 1 << 20)
+        + " MiB of disk space in /var/lib and " + facts.installed().prefix());
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.keelson.base.Causes;
 import dev.keelson.base.Product;
 import dev.keelson.base.Sha256;
+import dev.keelson.orchestrator.client.files.DiskReserve;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +86,11 @@ record UpgradeScript(Path home, Path root) {
   /** A fetched package counts as free, because the next order reuses or replaces it. */
   private long freeBytes() {
     var existing = Files.exists(work()) ? work() : work().resolveSibling("");
-    return Math.min(home.toFile().getUsableSpace(), existing.toFile().getUsableSpace()) + fetched().toFile().length();
+    return Math.min(spareBytes(home), spareBytes(existing)) + fetched().toFile().length();
+  }
+
+  private static long spareBytes(Path directory) {
+    return directory.toFile().getUsableSpace() - DiskReserve.of(directory);
   }
 
   private static void parse(String text, Map<String, String> values) {

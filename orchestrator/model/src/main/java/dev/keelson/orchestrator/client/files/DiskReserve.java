@@ -10,6 +10,11 @@ public final class DiskReserve {
 
   private DiskReserve() {}
 
+  /** The bytes that must stay free on the disk of an existing directory. */
+  public static long of(Path directory) {
+    return Math.clamp(directory.toFile().getTotalSpace() / 10, BYTES_MIN, BYTES_MAX);
+  }
+
   /** Throws unless the bytes fit into the existing directory and leave the reserve free. */
   public static void require(Path directory, long bytes) throws IOException {
     require(directory, bytes, 0);
@@ -18,7 +23,7 @@ public final class DiskReserve {
   /** The same with a reserve of at least {@code reserveMin} bytes. */
   public static void require(Path directory, long bytes, long reserveMin) throws IOException {
     long free = directory.toFile().getUsableSpace();
-    long reserve = Math.max(reserveMin, Math.clamp(directory.toFile().getTotalSpace() / 10, BYTES_MIN, BYTES_MAX));
+    long reserve = Math.max(reserveMin, of(directory));
     if (free - reserve < bytes) {
       throw new IOException("not enough space in " + directory + " (" + Math.ceilDiv(bytes, 1 << 20) + " MiB needed, "
           + (free >> 20) + " MiB free, " + (reserve >> 20) + " MiB reserved): free some space");
