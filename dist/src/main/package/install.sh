@@ -147,6 +147,7 @@ install() {
   install_units
   "$home/lib/system.sh" $event
   rm -rf "$home.old"
+  [ "${KEELSON_RESTART:-}" != off ] || return 0 # upgrade.sh starts the new version, with a time limit
   echo "Installed $("$home/bin/keelson" --version) in $home."
   print_next_steps
 }

@@ -151,9 +151,11 @@ await_healthy() {
   return 1
 }
 
-# bounded COMMAND...: runs a program of a package, which may hang, and sets problem to the end of its output.
-bounded() {
-  KEELSON_BACKUP=off KEELSON_AOT=off KEELSON_RESTART=off timeout -k 10 $((limit > 600 ? limit : 600)) "$@" \
+# within SECONDS COMMAND...: runs a program of a package, which may hang, and sets problem to the end of its output.
+within() {
+  seconds=$1
+  shift
+  KEELSON_BACKUP=off KEELSON_AOT=off KEELSON_RESTART=off timeout -k 10 "$seconds" "$@" \
     >"$root/run/keelson-upgrade.log" 2>&1 </dev/null 9>&-
   code=$?
   cat "$root/run/keelson-upgrade.log"
@@ -162,6 +164,9 @@ bounded() {
   [ $code != 124 ] || problem="${1##*/} timed out${said:+ ($said)}"
   return $code
 }
+
+# For the steps of an installation, which a short limit for health must not interrupt.
+bounded() { within $((limit > 600 ? limit : 600)) "$@"; }
 
 flush() { sync -f "$home" "$work" "${unit_file%/*}"; }
 
@@ -218,7 +223,7 @@ attempt() {
     "$locked:first") refuse "$problem" ;;
     *) abandon "$1" "$problem" ;;
   esac
-  bounded "$home/bin/keelson" --version || go_back "it does not start: $problem"
+  within "$limit" "$home/bin/keelson" --version || go_back "it does not start: $problem"
   report INSTALLING "waiting until $version is healthy"
   restart_programs
   await_healthy || go_back "$problem"

@@ -104,6 +104,13 @@ final class UpgradeScriptTest {
   }
 
   @Test
+  void a_version_that_hangs_is_undone() throws Exception {
+    assertSettled(run("archive", """
+        set_up; fetch 2.0 '/bin/sleep 60'; export KEELSON_UPGRADE_TIMEOUT=2; order a 2.0; outcome"""),
+        "FAILED", "1.0", ".*keelson timed out; returned to 1.0");
+  }
+
+  @Test
   void an_edited_conffile_survives_a_return_and_the_next_upgrade() throws Exception {
     assertLines(run("deb", """
         set_up; echo edited >etc/settings
