@@ -7,7 +7,9 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.files.FileClient;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.operations.status.MemberHealth;
 import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.operations.upgrade.EarlierServers;
 import dev.keelson.orchestrator.operations.upgrade.OfferedPackage;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
@@ -49,12 +51,17 @@ final class UpgradeClient {
     this.out = out;
   }
 
-  static UpgradeClient connect(Servers servers, Installation installation, boolean needsQuorum, Consumer<String> out)
-      throws IOException, InterruptedException {
+  static UpgradeClient connect(Servers servers, Installation installation, boolean needsQuorum,
+      List<OfferedPackage> packages, Consumer<String> out) throws IOException, InterruptedException {
     var answer = servers.ask(ServerView::hasQuorum);
     if (needsQuorum && answer.view().filter(ServerView::hasQuorum).isEmpty()) {
       throw new UserError(answer.view().map(ServerView::quorumProblem).orElseGet(
           () -> "no server responds (" + String.join("; ", answer.failures()) + ")") + ": see \"keelson status\"");
+    }
+    // As when this command runs from an unpacked archive. No server could make a plan.
+    var members = answer.view().map(view -> MemberHealth.of(view, SystemTime.CLOCK.instant())).orElse(List.of());
+    if (!members.isEmpty() && members.stream().allMatch(each -> each.version().equals(EarlierServers.LAST_RELEASE))) {
+      throw EarlierServers.refusal(members.stream().map(each -> each.member().name()).toList(), packages);
     }
     var urls = new LinkedHashSet<>(List.of(Kubeconfig.read(installation.adminKubeconfig()).server()));
     answer.view().ifPresent(view -> view.members().forEach(member -> member.apiUrl().ifPresent(urls::add)));

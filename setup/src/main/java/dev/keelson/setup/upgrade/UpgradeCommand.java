@@ -76,7 +76,8 @@ public final class UpgradeCommand implements Callable<Integer> {
     var server = server();
     var packages = readPackages();
     try (var servers = server.open(Servers.PATIENT)) {
-      var client = UpgradeClient.connect(servers, server.installation(), starts || cancel, this::print);
+      var client = UpgradeClient.connect(servers, server.installation(), starts || cancel,
+          List.copyOf(packages.keySet()), this::print);
       if (cancel) {
         UpgradeText.cancelled(client.cancel()).forEach(this::print);
       } else if (starts) {

@@ -2,15 +2,14 @@ package dev.keelson.setup.upgrade;
 
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
-import dev.keelson.orchestrator.operations.upgrade.OfferedPackage;
 import dev.keelson.orchestrator.operations.upgrade.Step;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade;
-import dev.keelson.orchestrator.upgrade.PackageKind;
 import dev.keelson.setup.status.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The lines that {@code keelson upgrade} prints. */
@@ -26,8 +25,9 @@ final class UpgradeText {
       lines.add("The cluster has one server, so the API is down while it restarts. Pods keep running.");
     }
     if (!plan.in(State.MANUAL).isEmpty() && !plan.rollback()) {
-      lines.add("To upgrade by hand, copy the package to one machine at a time, servers first, and run there:");
-      plan.packages().forEach(offered -> lines.add("  " + command(offered)));
+      lines.add(plan.in(State.MANUAL).stream().map(step -> step.machine().name()).collect(Collectors.joining(", then ",
+          "To upgrade by hand, copy the package to ", ", and run there:")));
+      plan.packages().forEach(offered -> lines.add("  " + offered.installCommand()));
       lines.add("Before the next machine, run on a server:");
       lines.add("  sudo keelson status --wait=5m");
     }
@@ -41,13 +41,6 @@ final class UpgradeText {
       case MANUAL -> "by hand: " + step.note();
       default -> plan.packageOf(step).map(offered -> "install " + offered.name()).orElse("return to " + plan.version());
     };
-  }
-
-  private static String command(OfferedPackage offered) {
-    var file = offered.name().matches("[\\w.+~-]+") ? "./" + offered.name()
-        : "'./" + offered.name().replace("'", "'\\''") + "'";
-    return offered.kind() == PackageKind.DEB ? "sudo apt install -y " + file
-        : "tar xzf " + file + " && sudo keelson_" + offered.version() + "_" + offered.arch() + "/install.sh";
   }
 
   /** Everything that has happened so far; the caller prints the new lines. */

@@ -33,7 +33,7 @@ final class UpgradeTextTest {
         a        server  2        install k (1).deb
         b        node    0.1.0    by hand: a reason
         The cluster has one server, so the API is down while it restarts. Pods keep running.
-        To upgrade by hand, copy the package to one machine at a time, servers first, and run there:
+        To upgrade by hand, copy the package to b, and run there:
           sudo apt install -y './k (1).deb'
         Before the next machine, run on a server:
           sudo keelson status --wait=5m

@@ -6,6 +6,13 @@ import dev.keelson.orchestrator.upgrade.PackageKind;
 
 /** A package that the administrator has given to the command. {@code name} is that of its file. */
 public record OfferedPackage(String name, String version, String arch, PackageKind kind, SharedFile file) {
+  /** For a shell in the directory of the file. */
+  public String installCommand() {
+    var path = name.matches("[\\w.+~-]+") ? "./" + name : "'./" + name.replace("'", "'\\''") + "'";
+    return kind == PackageKind.DEB ? "sudo apt install -y " + path
+        : "tar xzf " + path + " && sudo keelson_" + version + "_" + arch + "/install.sh";
+  }
+
   boolean fits(Facts facts) {
     return arch.equals(facts.arch()) && kind == facts.kind();
   }

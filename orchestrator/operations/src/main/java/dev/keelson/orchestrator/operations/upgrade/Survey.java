@@ -117,7 +117,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
   private Observation agent(Node node, boolean notify, boolean installing) {
     var machine = Machine.node(node.name());
     var version = release(node).orElse("unknown");
-    if (version.equals("0.1.0") || version.equals(VersionFindings.EARLIER)) {
+    if (version.equals(EarlierServers.LAST_RELEASE) || version.equals(VersionFindings.EARLIER)) {
       return Observation.without(machine, Presence.EARLIER, version);
     }
     if (!Agents.isUp(node) && !installing) {

@@ -128,9 +128,7 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     var earlier = machines.stream().filter(seen -> seen.presence() == Presence.EARLIER).map(Observation::machine)
         .filter(machine -> machine.role() != Role.NODE).map(Machine::name).toList();
     if (!earlier.isEmpty()) {
-      throw new UserError("the release of " + String.join(", ", earlier) + " cannot take part: upgrade those servers by"
-          + " hand first, one at a time, with \"sudo apt install -y ./PACKAGE.deb\" or the archive's install.sh, and"
-          + " \"sudo keelson status --wait=5m\"");
+      throw EarlierServers.refusal(earlier, plan.packages());
     }
     if (!plan.rollback() && plan.steps().stream().filter(step -> step.machine().role() == Role.SERVER)
         .noneMatch(step -> step.state() == State.STAGING || step.state() == State.DONE)) {

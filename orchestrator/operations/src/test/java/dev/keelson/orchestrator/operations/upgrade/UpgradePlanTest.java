@@ -138,7 +138,8 @@ final class UpgradePlanTest {
     assertEquals(2, single.settle().in(State.MANUAL).size());
     assertEquals(List.of("s1", "n3"), single.installations);
     cluster.earlier.add("s2");
-    refuses(cluster, "sudo apt install", AMD, ARM);
+    refuses(cluster, "the release of s2", AMD, ARM);
+    refuses(cluster, "\"sudo apt install -y ./amd64.deb\" or \"sudo apt install -y ./arm64.deb\"", AMD, ARM);
   }
 
   @Test
