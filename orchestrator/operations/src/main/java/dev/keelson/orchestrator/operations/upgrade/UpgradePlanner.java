@@ -33,6 +33,7 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     var goal = new Upgrade(request.id(), version, request.packages(), List.of(), "", false, formats());
     if (!goal.rollback()) {
       machines.forEach(seen -> seen.willing().ifPresent(facts -> checkPackage(goal, seen.machine().name(), facts)));
+      checkArchitecture(goal.packages());
     }
     var ordered = !goal.rollback() ? machines.stream()
         : machines.stream().sorted(Comparator.comparing(seen -> seen.machine().role() != Role.NODE));
@@ -94,6 +95,15 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
         throw new UserError(name + " has too little disk space for the upgrade: free " + Math.ceilDiv(missing, 1 << 20)
             + " MiB there");
       }
+    }
+  }
+
+  /** Also if no machine needs a package. One that has not responded may have any architecture. */
+  private void checkArchitecture(List<OfferedPackage> packages) {
+    var offered = packages.stream().map(OfferedPackage::arch).distinct().toList();
+    if (machines.stream().allMatch(seen -> seen.facts().filter(facts -> !offered.contains(facts.arch())).isPresent())) {
+      throw new UserError("no machine has the architecture " + String.join(" or ", offered) + ": give a package for "
+          + machines.getFirst().facts().orElseThrow().arch());
     }
   }
 

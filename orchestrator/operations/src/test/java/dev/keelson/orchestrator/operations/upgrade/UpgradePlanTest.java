@@ -39,6 +39,7 @@ final class UpgradePlanTest {
   @Test
   void unfit_packages_are_refused() {
     refuses(cluster, "no package for n-arm (arm64, .deb)", AMD);
+    refuses(new ModelCluster("s1"), "no machine has the architecture arm64", ModelCluster.deb("2", "arm64", 1));
     refuses(cluster, "1 is older than 2", ModelCluster.deb("1", "amd64", 1));
     refuses(cluster, "packages of one version", AMD, ModelCluster.deb("4", "arm64", 1));
     refuses(cluster, "for the same machines", AMD, ModelCluster.deb("3", "amd64", 2));
