@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.Backoff;
@@ -14,27 +15,38 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Updates a node's annotation {@link NodeIps#BEHIND_NAT} whenever its agent opens a tunnel to this server. */
+/**
+ * Updates a node's annotation {@link NodeIps#BEHIND_NAT} whenever its agent opens a tunnel to this server. An outage
+ * can look like NAT, so the check is repeated while the annotation exists. A repeated check can only remove it, so that
+ * servers which disagree do not keep overwriting each other.
+ */
 final class NatDetector {
   private static final Logger LOG = LoggerFactory.getLogger(NatDetector.class);
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
   /** Includes two retransmissions. */
   private static final Duration PROBE = Duration.ofSeconds(4);
   private static final int PORT_MAX = 65_535;
 
   private final ApiClient client;
   private final WorkQueue<String> queue = new WorkQueue<>(SystemTime.CLOCK, BACKOFF);
-  private final Map<String, InetAddress> pending = new ConcurrentHashMap<>();
+  private final Set<String> opened = ConcurrentHashMap.newKeySet();
+  private final Function<String, List<InetAddress>> tunnelSources;
+  private final BiPredicate<InetAddress, Integer> accepts;
 
-  NatDetector(ApiClient client) {
+  NatDetector(
+      ApiClient client, Function<String, List<InetAddress>> tunnelSources, BiPredicate<InetAddress, Integer> accepts) {
     this.client = client;
+    this.tunnelSources = tunnelSources;
+    this.accepts = accepts;
   }
 
   /** Closing the result stops it. */
@@ -43,8 +55,9 @@ final class NatDetector {
   }
 
   /** Any thread; does not block. */
-  void tunnelOpened(String node, InetAddress source) {
-    pending.put(node, source);
+  void tunnelOpened(String node) {
+    opened.add(node);
+    queue.forget(node);
     queue.add(node);
   }
 
@@ -52,14 +65,17 @@ final class NatDetector {
     try (queue) {
       for (var next = queue.take(); next.isPresent(); next = queue.take()) {
         var name = next.get();
+        boolean isNew = opened.remove(name);
         try {
-          var source = pending.get(name);
-          if (source != null) {
-            client.find(Node.TYPE, ObjectKey.of(name)).ifPresent(node -> annotate(node, source));
-            pending.remove(name, source);
+          if (client.find(Node.TYPE, ObjectKey.of(name)).filter(node -> check(node, isNew)).isPresent()) {
+            queue.addAfterFailure(name);
+          } else {
+            queue.forget(name);
           }
-          queue.forget(name);
         } catch (RuntimeException failed) {
+          if (isNew) {
+            opened.add(name);
+          }
           LOG.warn("Failed to record whether node {} is behind NAT; will retry: {}", name, Causes.of(failed));
           queue.addAfterFailure(name);
         }
@@ -70,8 +86,13 @@ final class NatDetector {
     }
   }
 
-  private void annotate(Node node, InetAddress source) {
-    var router = Optional.of(source).filter(_ -> isBehindNat(node, source, NatDetector::accepts));
+  /** Returns whether the check must be repeated. */
+  boolean check(Node node, boolean isNewTunnel) {
+    var sources = tunnelSources.apply(node.name());
+    if (sources.isEmpty()) {
+      return false;
+    }
+    var router = router(node, sources).flatMap(seen -> isNewTunnel ? Optional.of(seen) : NodeIps.router(node));
     // An interrupted probe has failed without evidence.
     if (!router.equals(NodeIps.router(node)) && !Thread.currentThread().isInterrupted()) {
       var patch = Node.empty();
@@ -80,17 +101,30 @@ final class NatDetector {
           () -> annotations.putNull(NodeIps.BEHIND_NAT));
       client.sendPatch(Node.TYPE, ObjectKey.of(node), Patch.merge(patch));
     }
+    return router.isPresent();
   }
 
   /** Needs both signs: a proxy or a second interface also changes the source, and a firewall also blocks the port. */
-  static boolean isBehindNat(Node node, InetAddress source, BiPredicate<InetAddress, Integer> accepts) {
+  private Optional<InetAddress> router(Node node, List<InetAddress> sources) {
     var own = NodeIps.internal(node);
     int port = node.status().daemonEndpoints().kubeletEndpoint().port();
-    return !own.isEmpty() && !own.contains(source) && NodeIps.isRoutable(source) && NodeIps.isRoutable(own.getFirst())
-        && port > 0 && port <= PORT_MAX && !accepts.test(own.getFirst(), port);
+    if (own.isEmpty() || !NodeIps.isRoutable(own.getFirst()) || port <= 0 || port > PORT_MAX || hasRoutedVxlan(node)) {
+      return Optional.empty();
+    }
+    var address = own.getFirst();
+    var comparable = sources.stream()
+        .filter(source -> NodeIps.isRoutable(source) && source.getAddress().length == address.getAddress().length)
+        .toList();
+    return comparable.isEmpty() || comparable.contains(address) || accepts.test(address, port) ? Optional.empty()
+        : Optional.of(comparable.getLast());
   }
 
-  private static boolean accepts(InetAddress address, int port) {
+  private static boolean hasRoutedVxlan(Node node) {
+    return !node.annotation(NodeIps.VXLAN_SOURCE).isEmpty()
+        && ClusterNetwork.of(node).mode() != ClusterNetwork.Mode.WIREGUARD;
+  }
+
+  static boolean accepts(InetAddress address, int port) {
     try (var _ = GoDialer.connect(IpSyntax.text(address), port, PROBE)) {
       return true;
     } catch (IOException _) {

@@ -227,7 +227,7 @@ final class ServerStart {
     started.member().reports().extend(started.encryption()::report);
     closing.add(started.handover().start());
     labelOwnNode(server, closing);
-    var nat = new NatDetector(server.client(User.SERVER));
+    var nat = new NatDetector(server.client(User.SERVER), server::tunnelSources, NatDetector::accepts);
     closing.add(nat.start());
     server.onTunnel(nat::tunnelOpened);
   }

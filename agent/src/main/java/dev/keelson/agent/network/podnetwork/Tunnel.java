@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.podnetwork;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
@@ -26,7 +27,7 @@ final class Tunnel {
 
   /** Linux' default, which is older than IANA's port. */
   static final int PORT = 8472;
-  static final String SOURCE = "keelson.dev/vxlan-source";
+  static final String SOURCE = NodeIps.VXLAN_SOURCE;
 
   /** Of a hop, where the digest of the node's address begins. */
   private static final int DIGEST_FROM = 11;

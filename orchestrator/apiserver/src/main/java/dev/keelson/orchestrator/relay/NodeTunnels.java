@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.relay;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.client.tunnel.TunnelProtocol;
 import dev.keelson.orchestrator.status.Refusals;
@@ -21,7 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,19 +40,27 @@ public final class NodeTunnels {
 
   private final Predicate<String> registered;
   private final Map<String, Deque<TunnelControl>> controls = new HashMap<>();
+  private final Map<TunnelControl, InetAddress> sources = new HashMap<>();
   private final Map<String, Deque<CompletableFuture<Tunnel>>> waiting = new HashMap<>();
   private final Set<String> inUse = new HashSet<>();
   private final LongAdder dials = new LongAdder();
-  private volatile BiConsumer<String, InetAddress> listener = (_, _) -> { };
+  private Consumer<String> listener = _ -> { };
 
   /** @param registered whether a Node of that name exists */
   public NodeTunnels(Predicate<String> registered) {
     this.registered = registered;
   }
 
-  /** Reports the node and the source address of each new control connection. The listener must not block. */
-  public void onOpen(BiConsumer<String, InetAddress> listener) {
+  /** Reports the nodes that have a tunnel, and then that of each new connection. The listener must not block. */
+  public synchronized void onOpen(Consumer<String> listener) {
     this.listener = listener;
+    controls.keySet().forEach(listener);
+  }
+
+  /** The source addresses of the node's control connections, the newest last. */
+  public synchronized List<InetAddress> sources(String node) {
+    return controls.getOrDefault(node, new ArrayDeque<>()).stream().map(each -> requireNonNull(sources.get(each)))
+        .toList();
   }
 
   public List<Family> families() {
@@ -67,7 +77,7 @@ public final class NodeTunnels {
   public void acceptControl(ApiCall call) {
     var node = authorize(call);
     var control = new TunnelControl(call.upgrade(TunnelProtocol.UPGRADE));
-    add(node, control);
+    add(node, control, call.http().remoteAddress().getAddress());
     Thread.ofVirtual().name("tunnel of " + node).start(() -> {
       try {
         control.run(TunnelProtocol.PING_INTERVAL, () -> registered.test(node));
@@ -75,7 +85,6 @@ public final class NodeTunnels {
         remove(node, control);
       }
     });
-    listener.accept(node, call.http().remoteAddress().getAddress());
   }
 
   public void acceptStream(ApiCall call) {
@@ -102,7 +111,8 @@ public final class NodeTunnels {
     return node;
   }
 
-  private synchronized void add(String node, TunnelControl control) {
+  private synchronized void add(String node, TunnelControl control, InetAddress source) {
+    sources.put(control, source);
     var all = controls.computeIfAbsent(node, _ -> new ArrayDeque<>());
     all.add(control);
     if (all.size() > CONTROLS_MAX) {
@@ -110,10 +120,12 @@ public final class NodeTunnels {
     }
     // These may have been requested on a connection that was already dead.
     waiting.getOrDefault(node, new ArrayDeque<>()).forEach(_ -> control.requestStream());
+    listener.accept(node);
   }
 
   private synchronized void remove(String node, TunnelControl control) {
     removeFrom(controls, node, control);
+    sources.remove(control);
     if (!isOpen(node)) {
       inUse.remove(node);
     }

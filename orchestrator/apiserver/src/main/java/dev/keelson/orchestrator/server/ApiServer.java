@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** A running API server. */
@@ -132,9 +132,14 @@ public final class ApiServer implements AutoCloseable {
     return server.addresses();
   }
 
-  /** Reports each fallback tunnel that an agent opens: its node and source address. The listener must not block. */
-  public void onTunnel(BiConsumer<String, InetAddress> listener) {
+  /** Reports the nodes that have a fallback tunnel, and those that open one later. The listener must not block. */
+  public void onTunnel(Consumer<String> listener) {
     wiring.tunnels().onOpen(listener);
+  }
+
+  /** The source addresses of the node's open tunnels, the newest last. */
+  public List<InetAddress> tunnelSources(String node) {
+    return wiring.tunnels().sources(node);
   }
 
   /** Fetches a short page from a node's agent, with this server's client certificate. */

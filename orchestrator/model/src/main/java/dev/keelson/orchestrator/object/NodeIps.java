@@ -11,6 +11,9 @@ public final class NodeIps {
   /** Servers set this annotation to the translated address of a node that they cannot connect to. */
   public static final String BEHIND_NAT = "keelson.dev/behind-nat";
 
+  /** Users set this one if a router translates the source address of a node that the others can still reach. */
+  public static final String VXLAN_SOURCE = "keelson.dev/vxlan-source";
+
   private NodeIps() {}
 
   public static List<InetAddress> internal(Node node) {

@@ -100,6 +100,16 @@ final class NodeTunnelTest {
   }
 
   @Test
+  void a_late_listener_learns_of_an_open_tunnel_and_its_source() throws Exception {
+    register(api, silent.getLocalPort(), false);
+    connect(selfSigned("n1"), LONG);
+    var reported = new Semaphore(0);
+    api.server().onTunnel(_ -> reported.release());
+    assertTrue(reported.tryAcquire());
+    assertEquals(List.of(LOOPBACK), api.server().tunnelSources("n1"));
+  }
+
+  @Test
   void an_upgraded_request_carries_bytes_both_ways_and_its_end_reaches_the_agent() throws Exception {
     register(api, silent.getLocalPort(), false);
     connect(selfSigned("n1"), LONG);
@@ -202,7 +212,7 @@ final class NodeTunnelTest {
   /** All servers share the directory, and so the CA. */
   private LiveApi server() {
     var started = parts.add(LiveApi.startReachingLoopback(directory));
-    started.server().onTunnel((_, _) -> opened.release());
+    started.server().onTunnel(_ -> opened.release());
     return started;
   }
 
