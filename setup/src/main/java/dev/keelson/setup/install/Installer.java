@@ -290,6 +290,8 @@ final class Installer {
 
   private void summarize(Plan plan, boolean serverRuns) throws IOException, InterruptedException {
     if (!plan.role().isServer()) {
+      plan.cluster().flatMap(joined -> NatHint.of(plan.identity().address(), joined.server(), joined.settings()))
+          .ifPresent(hint -> progress.print("\n" + hint));
       progress.print("\nOn a server, \"sudo keelson status\" lists the nodes.");
       return;
     }
