@@ -9,7 +9,7 @@ suites_covering() {
   case $1 in
     acceptance/*IT.java) [[ ! -e $1 ]] || tags_of "$1" ;;
     acceptance/*/tidy/*) ;;
-    acceptance/scripts/upgrade-packages.sh) echo upgrade ;;
+    acceptance/scripts/upgrade-packages.sh) echo upgrade sites ;;
     acceptance/*/agents/*) echo nodes install tutorials console failover ;;
     acceptance/*/install/* | acceptance/scripts/machines/*) echo nodes install failover volumes upgrade sites ;;
     acceptance/*) echo "${suites[*]}" ;;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Derives the packages of ClusterUpgradeIT from the real ones: upgrade-packages.sh DEB ARCHIVE VERSION DIRECTORY
+# Derives packages for tests of upgrades from the real ones: upgrade-packages.sh DEB ARCHIVE VERSION DIRECTORY [release]
 # The jars stay the same, so the AOT caches remain valid. Instead, the launcher marks its processes with TEST_VERSION.
+# With "release", it writes only release.deb, whose jars are renamed as in a real release.
 set -euo pipefail
 deb=$1 archive=$2 version=$3
 cd "${4:?}"
@@ -47,6 +48,21 @@ write_debs() {
   rm -r tree
 }
 
-write_archives &
-write_debs
-wait $!
+write_release() {
+  local jar old
+  old=$(dpkg-deb --field "$deb" Version)
+  dpkg-deb --raw-extract "$deb" tree
+  rm tree/DEBIAN/md5sums
+  set_field Version "$version"
+  for jar in tree/usr/lib/keelson/lib/keelson-*.jar; do mv "$jar" "${jar%-"$old"*}-$version.jar"; done
+  dpkg-deb -Zgzip -z1 --build tree release.deb
+  rm -r tree
+}
+
+if [[ ${5:-} == release ]]; then
+  write_release
+else
+  write_archives &
+  write_debs
+  wait $!
+fi

@@ -48,7 +48,7 @@ final class SmallMachinesIT {
       """;
 
   @Test
-  void the_smallest_machines_serve_pods_under_load_and_take_a_backup() {
+  void the_smallest_machines_serve_pods_under_load_and_are_backed_up_and_upgraded() {
     Site.assumePossible();
     try (var site = Site.inNamespaces("small")) {
       var manual = Manual.install();
@@ -74,13 +74,15 @@ final class SmallMachinesIT {
       server.succeeds("keelson backup save; keelson backup verify");
       assertMemorySufficed(site, user, "a backup");
 
-      inParallel(List.of(1, 2),
-          number -> site.machine(number).succeeds("systemctl try-restart keelson-server keelson-agent"));
+      site.locally("scripts/upgrade-packages.sh '%s' '' 99.0.0 '%s' release".formatted(Packages.deb(), site.share()));
+      var upgraded = server.succeeds("keelson upgrade /mnt/release.deb");
+      assertTrue(upgraded.contains("All machines run 99.0.0"), upgraded);
+      user.until("2", "kubectl get nodes | grep -cF +keelson.99.0.0");
       server.until("healthy", "keelson status >&2; echo healthy");
       assertServing(user);
       assertEquals("1000\n", user.succeeds("kubectl get configmaps -l load --no-headers | wc -l"));
       assertEquals(containers, user.succeeds(CONTAINERS));
-      assertMemorySufficed(site, user, "a restart");
+      assertMemorySufficed(site, user, "an upgrade");
     }
   }
 
