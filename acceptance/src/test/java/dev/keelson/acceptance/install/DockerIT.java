@@ -133,7 +133,8 @@ final class DockerIT {
 
   private static void awaitNewAddresses(String before, String containers) {
     var now = shell.succeeds(
-        "docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' " + containers + " | xargs").strip();
+        "docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' " + containers
+            + " | xargs").strip();
     assertNotEquals(before, now);
     shell.until(now, ADDRESSES);
   }

@@ -10,7 +10,8 @@ final class GuestDockerIT {
   void one_container_serves_a_page_and_limits_its_pods() {
     Site.assumePossible();
     try (var site = GuestNode.newSite()) {
-      var host = new DockerHost(site, "echo 'nameserver 10.0.0.254' >/etc/resolv.conf; systemctl start docker");
+      var host = new DockerHost(site,
+          "rm -f /etc/resolv.conf; echo 'nameserver 10.0.0.254' >/etc/resolv.conf; systemctl start docker");
       // Emulated, C2 costs far more than it saves.
       host.shell().succeeds(host.commands("Start one machine")
           .replace("docker run", "docker run -e KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
