@@ -8,14 +8,19 @@ import dev.keelson.agent.runtime.cri.proto.Image;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Pulls images with the credentials of pods, and decides which pods may use an image that is present. Blocks. */
 public final class Pulls {
   private static final Logger LOG = LoggerFactory.getLogger(Pulls.class);
+  /** containerd has not got the manifest. The code cannot tell: a silent registry causes DeadlineExceeded too. */
+  private static final Pattern UNRESOLVED =
+      Pattern.compile("failed to pull and unpack image \\S+ failed to resolve (reference|image)");
 
   private final Cri cri;
   private final PullCredentials credentials;
@@ -58,13 +63,7 @@ public final class Pulls {
       return image;
     }
     var marker = records.begin(ImageName.of(name), cri.images()::list);
-    AuthConfig accepted;
-    try {
-      accepted = pullWithAny(name, known);
-    } catch (CriFailure failed) {
-      records.fail(marker, cri.images().find(name));
-      throw failed;
-    }
+    var accepted = pullWithAny(name, known, marker);
     var image = pulled(name);
     records.finish(marker, image, accepted);
     return image;
@@ -75,16 +74,20 @@ public final class Pulls {
   }
 
   /** Tries one after another, and returns those that the registry accepts. */
-  private AuthConfig pullWithAny(String name, List<AuthConfig> known) throws CriFailure {
-    for (var each : known.subList(0, known.size() - 1)) {
+  private AuthConfig pullWithAny(String name, List<AuthConfig> known, PullRecords.Marker marker)
+      throws CriFailure, IOException {
+    var failures = new ArrayList<CriFailure>();
+    for (var each : known) {
       try {
         cri.images().pull(name, Optional.of(each));
         return each;
       } catch (CriFailure refused) {
-        // The next one may be right.
+        failures.add(refused); // The next one may be right.
       }
     }
-    cri.images().pull(name, Optional.of(known.getLast()));
-    return known.getLast();
+    // If nothing was downloaded, an image that was imported meanwhile must stay open.
+    boolean unresolved = failures.stream().allMatch(failure -> UNRESOLVED.matcher(failure.text()).find());
+    records.fail(marker, unresolved ? Optional.empty() : cri.images().find(name));
+    throw failures.getLast();
   }
 }
