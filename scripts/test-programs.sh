@@ -23,7 +23,11 @@ need_programs() {
       need_as_root /usr/lib/nginx/modules/ngx_stream_module.so:libnginx-mod-stream
       ((EUID != 0)) || { need_kubernetes && need_containerd_2; }
       ;;
-    install | failover | upgrade | sites) need_as_root /lib/systemd/systemd:systemd ;;
+    install | failover | upgrade) need_as_root /lib/systemd/systemd:systemd ;;
+    sites)
+      need_as_root /lib/systemd/systemd:systemd "${debian_keyring:?}"
+      ((EUID != 0)) || need_docker
+      ;;
     volumes)
       need_as_root /lib/systemd/systemd:systemd /usr/lib/postgresql:postgresql setfattr:attr mkfs.xfs:xfsprogs
       need_seaweedfs
@@ -89,6 +93,17 @@ need_glewlwyd() {
   need_packages sqlite3:sqlite3 "${libraries[@]}"
   mkdir -p "$root"
   dpkg-deb -x "$work"/*.deb "$root"
+  rm -r "$work"
+}
+
+# DockerIT's Docker and Compose, from Debian 13. They are only unpacked, because installing them starts a daemon.
+need_docker() {
+  local work
+  [[ ! -x target/docker/docker-compose ]] || return 0
+  work=$(mktemp -d)
+  (cd "$work" && unpack_debian trixie docker.io docker-cli docker-compose) &>/dev/null ||
+    die "apt-get could not download Docker"
+  install -D -t target/docker "$work"/root/usr/{sbin/docker{d,-proxy},bin/docker,libexec/docker/cli-plugins/docker-compose}
   rm -r "$work"
 }
 
