@@ -15,11 +15,13 @@ for file in passwd group; do cp root/usr/share/base-passwd/$file.master root/etc
 cp root/usr/share/libc-bin/nsswitch.conf root/etc
 : >root/etc/machine-id
 ln -s mawk root/usr/bin/awk
+rmdir root/var/{run,lock}
+ln -s ../run ../run/lock root/var
 for program in ip{,6}tables{,-save,-restore}; do ln -s xtables-nft-multi "root/usr/sbin/$program"; done
 cat root/usr/share/ca-certificates/mozilla/* >root/etc/ssl/certs/ca-certificates.crt
 : >root/etc/ssh/sshd_config
 ssh-keygen -q -t ed25519 -N '' -C guest -f root/etc/ssh/ssh_host_ed25519_key
-SYSTEMCTL_SKIP_SYSV=1 systemctl --root="$PWD/root" --quiet enable ssh containerd
+SYSTEMCTL_SKIP_SYSV=1 systemctl --root="$PWD/root" --quiet enable ssh
 # Debian 12's systemd-sysusers does not know the "!" that locks an account.
 sed 's/^u!/u/' root/usr/lib/sysusers.d/*.conf | systemd-sysusers --root="$PWD/root" - 2>>log
 
@@ -28,10 +30,9 @@ rm -r root/usr/lib/modules/*/kernel/{sound,drivers/{gpu,media,net/{ethernet,wire
 depmod --basedir root "$release"
 dpkg-deb --extract busybox-static_*.deb early
 mkdir early/{dev,root,modules}
-number=10
-modprobe --dirname root --set-version "$release" --show-depends --all virtio_pci virtio_blk crc32c_generic ext4 |
-  awk '$1 == "insmod" && !seen[$2]++ { print $2 }' |
-  while read -r module; do xz --decompress <"$module" >"early/modules/$((number++)).ko"; done
+modprobe --dirname root --set-version "$release" --show-depends --all virtio_{pci,blk} crc32c_generic ext4 |
+  awk '$1 == "insmod" && !seen[$2]++ { print 100 + NR, $2 }' |
+  while read -r number module; do xz --decompress <"$module" >"early/modules/$number.ko"; done
 install -m 755 /dev/stdin early/init <<'END'
 #!/usr/bin/busybox sh
 for module in /modules/*; do busybox insmod $module; done
