@@ -81,7 +81,9 @@ final class ArmIT {
 
   @Test
   void three_members_serve_etcdctl_and_continue_with_members_on_amd64() {
-    try (var cluster = Cluster.start(arm(), 3, PATIENT)) {
+    try (var cluster = Cluster.prepare(arm(), 3, PATIENT)) {
+      cluster.members().forEach(Member::start);
+      cluster.members().forEach(ArmIT::awaitReady);
       writeAtEach(cluster, "arm");
       var first = client(cluster.member(0));
       assertEquals("m3\n", first.succeeds("KEELSON_QUICK=no tree/bin/etcdctl get --print-value-only arm/m3"));
@@ -126,9 +128,15 @@ final class ArmIT {
   private static void restartAs(Program program, Member member) {
     member.kill();
     member.changeExecutable(program.executable());
-    member.restart();
+    member.start();
+    awaitReady(member);
     var running = shell().succeeds("readlink /proc/" + member.running().pid() + "/exe");
     assertEquals(program.equals(arm()), running.contains("qemu-aarch64"), running);
+  }
+
+  /** Emulated and without an AOT cache, a start can take longer than {@link Member#awaitReady} allows. */
+  private static void awaitReady(Member member) {
+    assertTrue(member.running().awaitReady(Duration.ofMinutes(10)), member::log);
   }
 
   private static void writeAtEach(Cluster cluster, String prefix) {
