@@ -16,7 +16,7 @@ final class GuestArmIT {
       assertEquals("aarch64\n16384\n", guest.succeeds("uname -m; getconf PAGESIZE"));
       guest.succeeds("KEELSON_AOT=off apt install -y /mnt/keelson_*_arm64.deb");
       guest.succeeds("mkdir -p /var/lib/keelson-agent/images; keelson images save nginx:1.27 $_/images.tar");
-      guest.succeeds("keelson init --timeout=25m");
+      guest.succeeds("keelson init --timeout=55m");
       guest.succeeds(WebApplication.create(1));
       site.outside().untilContains(WebApplication.PAGE, WebApplication.fetchFrom("10.0.0.1"));
       guest.until("node/m1", "kubectl get nodes -o name -l kubernetes.io/arch=arm64");

@@ -78,7 +78,8 @@ final class Site implements AutoCloseable {
         needs=$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | paste -sd,)
         KEELSON_GUEST_ARCH=%s '%s/guest-disk.sh' '%s' "$needs%s" %s"""
         .formatted(Packages.deb(architecture), architecture, SCRIPTS, disk, furtherNeeds, String.join(" ", packages)));
-    return new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), GUEST_PATIENCE);
+    var patience = GUEST_PATIENCE.multipliedBy(architecture.equals("arm64") ? 2 : 1);
+    return new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), patience);
   }
 
   /** Makes the packages' AOT caches available as /mnt/caches. */
