@@ -31,7 +31,7 @@ final class ClusterUpgradeIT {
   private static final int LATE_NODE = 5;
   private static final String UPGRADE = "keelson upgrade /mnt/good.deb /mnt/good.tar.gz";
   private static final String PROCESSES = "systemctl show --value -p MainPID keelson-server keelson-agent";
-  private static final String BACKUPS = "ls /var/lib/keelson-backups | grep upgrade || true";
+  private static final String BACKUPS = "keelson backup list | awk '/ upgrade/ { n++ } END { print n + 0 }'";
   private static final String CONTAINERS = "keelson crictl ps -q | sort | grep .";
 
   private Site site;
@@ -117,7 +117,7 @@ final class ClusterUpgradeIT {
         "m4 node " + version + " install good.tar.gz", "Nothing was changed.");
 
     first.refuses("has had no upgrade", "keelson upgrade");
-    assertEquals("", first.succeeds(BACKUPS));
+    assertEquals("0\n", first.succeeds(BACKUPS));
     assertEquals(before, on(MACHINES, PROCESSES));
   }
 
