@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +44,7 @@ final class ClusterUpgradeIT {
   @BeforeAll
   void createCluster() {
     Site.assumePossible();
-    site = Site.inNamespaces("upgrade");
+    site = Site.inNamespaces("upgrade", Duration.ofMinutes(20)); // one command restarts four machines
     manual = Manual.install();
     cluster = new InstalledCluster(site, manual);
     first = site.machine(1);
