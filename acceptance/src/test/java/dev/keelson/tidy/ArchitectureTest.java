@@ -259,9 +259,10 @@ final class ArchitectureTest {
       onlyIn("java.net.http..", "dev.keelson.dist.training..",
           "dev.keelson.orchestrator.client.https..", "dev.keelson.orchestrator.client.join..");
 
-  /** Use {@code serving.http.client}. */
+  /** Use {@code serving.http.client}. OpenJars sends no request: it opens the URLs of the class path. */
   @ArchTest
   static final ArchRule nothing_uses_url_connections = noClasses()
+      .that().doNotHaveFullyQualifiedName("dev.keelson.orchestrator.upgrade.OpenJars")
       .should().dependOnClassesThat().areAssignableTo(URLConnection.class)
       .orShould().callMethod(URL.class, "openStream");
 
