@@ -90,8 +90,13 @@ final class InformedVolumes {
       default -> classes.get(ObjectKey.of(VolumeClaims.storageClass(claim)))
           .filter(each -> each.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)
           .filter(_ -> volumeName.isEmpty())
-          .<Claim>map(storage -> waiting(key, claim, storage)).orElse(new Claim.Unbound());
+          .<Claim>map(storage -> waiting(key, claim, storage)).orElseGet(() -> unbound(claim));
     };
+  }
+
+  private Claim unbound(PersistentVolumeClaim claim) {
+    return new Claim.Unbound(Optional.of(VolumeClaims.storageClass(claim)).filter(name ->
+        !name.isEmpty() && claim.spec().volumeName().isEmpty() && classes.get(ObjectKey.of(name)).isEmpty()));
   }
 
   private Claim.Waiting waiting(ObjectKey key, PersistentVolumeClaim claim, StorageClass storageClass) {

@@ -4,8 +4,9 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 
 /** Writes amounts of resources as they are written in a pod's requests. */
-final class Amount {
+public final class Amount {
   private static final long MEBIBYTE = 1 << 20;
+  private static final long CPU = 1000;
 
   private Amount() {}
 
@@ -13,21 +14,23 @@ final class Amount {
     return resource.equals("cpu") ? "CPU" : resource;
   }
 
-  static String withLabel(String resource, long amount) {
-    return text(resource, amount) + " " + label(resource);
+  /** As in "64 CPUs", "1500m CPU" or "2Gi memory". */
+  public static String withLabel(String resource, long amount) {
+    boolean plural = resource.equals("cpu") && amount % CPU == 0 && amount != CPU;
+    return text(resource, amount) + " " + label(resource) + (plural ? "s" : "");
   }
 
   /** Exact. {@code cpu} is in thousandths. */
   static String text(String resource, long amount) {
     if (resource.equals("cpu")) {
-      return amount + "m";
+      return amount % CPU == 0 ? Long.toString(amount / CPU) : amount + "m";
     }
     var form = isBytes(resource) && amount % 1_000_000 != 0 ? Quantity.Form.BINARY : Quantity.Form.DECIMAL;
     return new Quantity(BigDecimal.valueOf(amount), form).text();
   }
 
   /** Rounds bytes down to whole mebibytes, so that a request of this size still fits. */
-  static long down(String resource, long amount) {
+  public static long down(String resource, long amount) {
     return isBytes(resource) && amount > MEBIBYTE ? amount - amount % MEBIBYTE : amount;
   }
 

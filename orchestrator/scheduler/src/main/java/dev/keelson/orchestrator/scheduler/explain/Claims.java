@@ -28,10 +28,17 @@ final class Claims {
 
   /** Never empty: a claim may have been bound since the filter objected. */
   static List<Obstacle> describe(Objection objection, PodInfo pod, ClusterObjects cluster) {
-    var remedies = pod.demand().claims().stream().flatMap(claim -> remedy(claim, pod, cluster))
+    var obstacles = pod.demand().claims().stream().flatMap(claim -> remedy(claim, pod, cluster).map(remedy ->
+        new Obstacle(problem(cluster.claim(pod.id().namespace(), claim.name())), objection.reason(), remedy)))
         .limit(Limits.REASONS_MAX).toList();
-    return (remedies.isEmpty() ? List.of(Remedy.of("Wait for the scheduler's next attempt.")) : remedies).stream()
-        .map(remedy -> new Obstacle(PROBLEM, objection.reason(), remedy)).toList();
+    return obstacles.isEmpty()
+        ? List.of(new Obstacle(PROBLEM, objection.reason(), Remedy.of("Wait for the scheduler's next attempt.")))
+        : obstacles;
+  }
+
+  private static String problem(Claim claim) {
+    return claim instanceof Claim.Unbound(var missing) && missing.isPresent()
+        ? "the StorageClass " + missing.get() + " does not exist" : PROBLEM;
   }
 
   /** What to check for each claim whose provisioner has been given a node. */
@@ -57,6 +64,8 @@ final class Claims {
           target));
       case Claim.Held _ -> Stream.of(Remedy.of("Wait until the claim " + name + " is moved or restored; \"keelson"
           + " volumes\" shows the progress.", target));
+      case Claim.Unbound(var missing) when missing.isPresent() -> Stream.of(Remedy.of("Create the StorageClass "
+          + missing.get() + ", or replace the claim " + name + " with one that names an existing class.", target));
       case Claim.Unbound _ -> Stream.of(Remedy.of("Create a PersistentVolume that fits the claim " + name
           + ", or use a StorageClass that can provision one. The claim's events give the cause.", target));
       case Claim.Waiting _, Claim.Bound _ -> Stream.empty();

@@ -54,8 +54,8 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
     long free = Amount.down(resource, Math.max(0, free(resource)));
     var less = free == 0 ? "Remove the request for " + Amount.label(resource)
         : "Request at most " + Amount.withLabel(resource, free);
-    var detail = "Requests " + Amount.text(resource, requested) + "; " + Amount.text(resource, free) + " of "
-        + Amount.text(resource, Amount.down(resource, allocatable)) + " is free";
+    var detail = "Requests " + Amount.withLabel(resource, requested) + "; " + Amount.text(resource, free) + " of "
+        + Amount.withLabel(resource, Amount.down(resource, allocatable)) + " is free";
     if (requested > allocatable) {
       var larger = less + ", or add a node with at least " + Amount.withLabel(resource, requested) + ".";
       return new Obstacle(problem, detail, new Remedy(larger, Reasons.own(pod)));

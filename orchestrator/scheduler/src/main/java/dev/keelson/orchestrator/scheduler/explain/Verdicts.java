@@ -72,9 +72,16 @@ final class Verdicts {
   List<Option> options() {
     var seen = new HashSet<List<Objection>>();
     return all.stream().filter(verdict -> seen.add(verdict.objections())).limit(Limits.OPTIONS_MAX)
-        .map(verdict -> new Option(verdict.node().name(), verdict.objections().stream().limit(Limits.REASONS_MAX)
+        .map(verdict -> new Option(nodeConcerned(verdict), verdict.objections().stream().limit(Limits.REASONS_MAX)
             .flatMap(objection -> describe(verdict, objection).stream()).map(Obstacle::remedy).distinct().toList()))
         .toList();
+  }
+
+  /** Empty if the objections hold for any node, as with a claim that is not ready. */
+  private String nodeConcerned(Verdict verdict) {
+    return verdict.objections().stream()
+        .allMatch(objection -> Objects.requireNonNull(filters.get(objection.filter())).refusal().isPresent())
+        ? "" : verdict.node().name();
   }
 
   private List<Obstacle> describe(Verdict verdict, Objection objection) {

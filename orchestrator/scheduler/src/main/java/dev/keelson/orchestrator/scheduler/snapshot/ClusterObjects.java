@@ -55,8 +55,12 @@ public interface ClusterObjects {
     /** Its volume is being moved or restored, and must not be used meanwhile. */
     record Held() implements Claim {}
 
-    /** Not bound, and binding does not wait for the pod. */
-    record Unbound() implements Claim {}
+    /**
+     * Not bound, and binding does not wait for the pod.
+     *
+     * @param missingClass the StorageClass that would have to provision its volume, if that does not exist
+     */
+    record Unbound(Optional<String> missingClass) implements Claim {}
 
     /**
      * Not bound: binding waits until its pod has a node.

@@ -28,6 +28,7 @@ import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ final class ExplainerTest {
         running(node("n2", ""), pod("b", "cpu: 2500m", ""))};
     var explanation = explain(pod("p", "cpu: 2", ""), nodes);
     assertEquals("No node can run this pod: not enough free CPU", explanation.headline());
-    assertEquals(List.of("Requests 2000m; 1500m of 4000m is free"), details(explanation));
+    assertEquals(List.of("Requests 2 CPUs; 1500m of 4 CPUs is free"), details(explanation));
     assertEquals(List.of("Request at most 1500m CPU, or free 500m CPU on n2."), remedies(explanation));
     assertEquals("n2", Given.outcome(pod("p", "cpu: 1500m", ""), cluster(nodes)));
   }
@@ -104,7 +105,7 @@ final class ExplainerTest {
     var plain = cluster(node("n", ""));
     var snapshot = new Snapshot(plain.nodes(), plain.ordinals(),
         Map.of("n", List.of(pod("vip", "cpu: 3", "priority: 9"))), 0, plain.cluster());
-    assertEquals(List.of("Requests 2000m; 1000m of 4000m is free"),
+    assertEquals(List.of("Requests 2 CPUs; 1 of 4 CPUs is free"),
         details(Explainer.inFull(pod("p", "cpu: 2", ""), snapshot, USUAL)));
   }
 
@@ -115,6 +116,22 @@ final class ExplainerTest {
     assertEquals(create, remedies(explain(pod, node("n", ""))));
     assertEquals(create, remedies(Explainer.restricted(pod, cluster(node("n", "")), USUAL)));
     assertEquals("The cluster has no nodes", explain(pod).headline());
+  }
+
+  @Test
+  void a_missing_storage_class_is_named_and_the_advice_concerns_no_node() {
+    var pod = pod("p", "", "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]");
+    var explanation = Explainer.inFull(pod, Given.snapshot(List.of(node("n", "")), new PodsOnly() {
+      @Override
+      public ClusterObjects.Claim claim(String namespace, String name) {
+        return new ClusterObjects.Claim.Unbound(Optional.of("fast"));
+      }
+    }), USUAL);
+    assertEquals("No node can run this pod: the StorageClass fast does not exist", explanation.headline());
+    assertEquals(
+        List.of("Create the StorageClass fast, or replace the claim data with one that names an existing class."),
+        remedies(explanation));
+    assertEquals("", explanation.options().getFirst().node());
   }
 
   @Test
@@ -143,7 +160,7 @@ final class ExplainerTest {
     var busy = running(node("secret-1", ""), pod("secret-pod", "cpu: 3300m", ""));
     var explanation = Explainer.restricted(pod("p", "cpu: 2", ""),
         cluster(busy, node("secret-2", "cpu: 1, pods: 0", "spec=" + TAINTS)), USUAL);
-    assertEquals(List.of("Request less than 2000m CPU, delete other pods, or add a node.", "Add a toleration for a=b."),
+    assertEquals(List.of("Request less than 2 CPUs, delete other pods, or add a node.", "Add a toleration for a=b."),
         remedies(explanation));
     assertFalse(explanation.toString().matches(".*(secret|700m|Too many).*"), explanation.toString());
   }
