@@ -81,9 +81,9 @@ test('the slider shows a namespace as it was, and a deleted Secret is restored f
   }).toPass({intervals: [0]});
 
   await page.reload();
-  await expect(row('deleted')).toContainText('Deleted since');
-  await expect(row('added')).toContainText('Added since');
-  await expect(row('changed')).toContainText('Changed since');
+  await expect(row('deleted')).toContainText(/Deleted since.*deleted by/);
+  await expect(row('added')).toContainText(/Added since.*created by/);
+  await expect(row('changed')).toContainText(/Changed since.*updated by/);
   await button(page, 'Differences of ConfigMap changed').click();
   await expect(row('changed').locator('ins')).toContainText(MARKUP);
 

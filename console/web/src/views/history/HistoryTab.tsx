@@ -1,5 +1,4 @@
 import type {JSX} from 'preact';
-import {useState} from 'preact/hooks';
 import {useCan} from '../../api/access';
 import {useLoad, useReload} from '../../api/load';
 import {apiPath} from '../../api/paths';
@@ -9,11 +8,11 @@ import {CodeEditor} from '../../editor/CodeEditor';
 import {Card} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
 import type {ObjectTabProps} from '../object/props';
+import {UndoButton, useUndo} from '../undo/UndoButton';
 import {useDraft} from '../yaml/draft';
 import {Author, Operation, Reach, When, WithHistory, revisionAndTime} from './change';
 import {usePaged} from './paging';
 import {versionsOf} from './queries';
-import {RestoreDialog} from './RestoreDialog';
 import {VersionDiff, predecessor} from './VersionDiff';
 
 /** The URL has the revision of the chosen version in `to`, and that of the version it is compared with in `from`. */
@@ -50,7 +49,7 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
   // A controller answers most changes with an update of the status, which is rarely what the user is looking for.
   const latest = versions.find(each => each.subresource !== 'status') ?? versions[0];
   const to = chosen ?? latest;
-  const [restoring, setRestoring] = useState<Change>();
+  const {onUndo, undoDialog} = useUndo(() => choose(undefined));
   const mayRestore = useCan(uid ? {verb: 'update', ...kind, namespace, name} : {verb: 'create', ...kind, namespace});
   const {shown, moreButton} = usePaged(versions);
   if (!to) {
@@ -74,8 +73,11 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
       </li>)}</ol>
       {moreButton}
     </section>
-    <Card title={`Revision ${revisionAndTime(to)}`} actions={mayRestore && !isLive &&
-      <button class="primary" onClick={() => setRestoring(to)}>Restore this version</button>}>
+    <Card title={`Revision ${revisionAndTime(to)}`} actions={<>
+      <UndoButton change={to} onUndo={onUndo} />
+      {mayRestore && !isLive
+        && <button class="primary" onClick={() => onUndo({restore: to})}>Restore this version</button>}
+    </>}>
       <div class="stack">
         {expired.length > 0 && <Notice tone="warn">Revision {expired.join(' and ')} is not in the history.</Notice>}
         {versions.length > 1 && <label class="row muted small">Compared with
@@ -89,7 +91,6 @@ function Versions({kind, object, versions}: ObjectTabProps & {versions: Change[]
         <VersionDiff from={from} to={to} />
       </div>
     </Card>
-    {restoring && <RestoreDialog kind={kind} version={restoring} onRestored={() => choose(undefined)}
-      onClose={() => setRestoring(undefined)} />}
+    {undoDialog}
   </div>;
 }

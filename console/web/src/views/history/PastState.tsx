@@ -7,8 +7,8 @@ import {useParameter} from '../../app/location';
 import {count} from '../../ui/format';
 import {Badge} from '../../ui/layout';
 import {Async, Empty, Notice, type Tone} from '../../ui/states';
-import {clockTime, matches, objectKey} from './change';
-import {ChangeRow} from './ChangeRow';
+import {clockTime, describe, isDeletion, matches, objectKey} from './change';
+import {ChangeRow, type Credit} from './ChangeRow';
 import {usePaged} from './paging';
 import {PRESENT, stateAt, type Listing} from './queries';
 import {TimeSlider} from './TimeSlider';
@@ -43,6 +43,7 @@ export function PastState({namespace, minutes, changes, search}: Props): JSX.Ele
   useReload(changes.items[0]?.revision, present.reload);
   const past = useLoad(async signal =>
     time === undefined ? null : stateAt(namespace, new Date(time).toISOString(), signal), [time]);
+  useReload(changes.items[0]?.revision, past.reload);
   // The last list stays while the next one loads, so that the page does not jump under the slider.
   const last = useRef<[Listing, Listing] | undefined>(undefined);
   const isLoaded = present.data !== undefined && past.data !== undefined;
@@ -59,7 +60,7 @@ export function PastState({namespace, minutes, changes, search}: Props): JSX.Ele
       The history is complete only from {clockTime(since)}, so objects may be missing from this list.
     </Notice>}
     <Async of={{data: error && !isLoaded ? undefined : last.current, error}}>{([then, now]) =>
-      <Objects then={then} now={now} search={search} isBusy={!isLoaded} />}</Async>
+      <Objects then={then} now={now} changes={changes} search={search} isBusy={!isLoaded} />}</Async>
   </>;
 }
 
@@ -84,9 +85,22 @@ function isSameVersion(one: Change, other: Change): boolean {
     && one.uid === other.uid && one.time === other.time);
 }
 
-function Objects(props: {then: Listing; now: Listing; search: string; isBusy: boolean}): JSX.Element {
-  const {then, now, search, isBusy} = props;
-  const entries = useMemo(() => entriesOf(then, now), [then, now]).filter(entry => matches(entry.shown, search));
+/** Who did what the badge says. The author of the version that is shown did something else, unless it is unchanged. */
+function creditOf({fate, shown}: Entry, creations: Map<string, Change>): Credit | null {
+  if (fate === 'Deleted since' || fate === 'Changed since') {
+    const {next} = shown;
+    return next ? {change: next, verb: isDeletion(next) ? 'deleted' : describe(next).verb} : null;
+  }
+  const change = fate === 'Added since' ? creations.get(shown.uid) ?? shown : shown;
+  return {change, verb: change.operation === 'create' ? 'created' : 'last changed'};
+}
+
+function Objects(props: {then: Listing; now: Listing; changes: Listing; search: string; isBusy: boolean}): JSX.Element {
+  const {then, now, changes, search, isBusy} = props;
+  const creations = new Map(changes.items.filter(each => each.operation === 'create').map(each => [each.uid, each]));
+  const entries = useMemo(() => entriesOf(then, now), [then, now])
+    .map(entry => ({...entry, credit: creditOf(entry, creations)}))
+    .filter(({shown, credit}) => matches(credit?.change ?? shown, search));
   const {shown, moreButton} = usePaged(entries);
   const counted = (fate: Entry['fate']): number => entries.filter(entry => entry.fate === fate).length;
   return <>
@@ -99,8 +113,9 @@ function Objects(props: {then: Listing; now: Listing; search: string; isBusy: bo
         <div class="row">{FATES.filter(fate => fate !== 'Unchanged' && counted(fate) > 0)
           .map(fate => <Badge tone={TONES[fate]}>{counted(fate)} {fate.toLowerCase()}</Badge>)}</div>
       </header>
-      <ol class="changes">{shown.map(({fate, shown: version, present}) =>
-        <ChangeRow key={objectKey(version)} change={version} badge={<Badge tone={TONES[fate]}>{fate}</Badge>}>
+      <ol class="changes">{shown.map(({fate, shown: version, present, credit}) =>
+        <ChangeRow key={objectKey(version)} change={version} credit={credit}
+          badge={<Badge tone={TONES[fate]}>{fate}</Badge>}>
           {fate === 'Changed since' && present
             ? <><p class="muted small">From then to now:</p><VersionDiff from={version} to={present} /></>
             : <VersionContent version={version} />}

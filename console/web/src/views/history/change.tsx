@@ -6,8 +6,8 @@ import type {Loaded} from '../../api/load';
 import type {Change} from '../../api/types';
 import {Age} from '../../ui/Age';
 import {Badge} from '../../ui/layout';
-import {Async, Empty, type Tone} from '../../ui/states';
-import type {Listing} from './queries';
+import {Async, Empty, Notice, type Tone} from '../../ui/states';
+import type {Listing, Named} from './queries';
 
 interface Description {
   label: string;
@@ -36,12 +36,18 @@ export function isByController({user}: Change): boolean {
   return !user || CONTROLLERS.test(user);
 }
 
-export function objectKey({group, resource, namespace, name}: Change): string {
+/** Whether the change requests or completes a deletion. */
+export function isDeletion({operation, terminating}: Change): boolean {
+  return operation === 'delete' || terminating === true;
+}
+
+export function objectKey({group, resource, namespace, name}: Named): string {
   return `${group}/${resource}/${namespace}/${name}`;
 }
 
 export function matches(change: Change, search: string): boolean {
-  const text = `${change.kind} ${change.namespace}/${change.name} ${change.user ?? ''}`.toLowerCase();
+  const {kind, namespace, name, user = '', cause} = change;
+  const text = `${kind} ${namespace}/${name} ${user} ${cause?.user ?? ''}`.toLowerCase();
   return search.toLowerCase().split(/\s+/).every(word => text.includes(word));
 }
 
@@ -77,12 +83,15 @@ export function Operation({change}: {change: Change}): JSX.Element {
   return <Badge tone={tone}>{label}</Badge>;
 }
 
+/** A consequence is attributed to the user who caused it, not to the controller that carried it out. */
 export function Author({change}: {change: Change}): JSX.Element {
-  const {user, manager} = change;
+  const {cause} = change;
+  const {user, manager} = cause ?? change;
   return user
     ? <span class="author" title={user}>
       {shortName(user)}
-      {manager && !isByController(change) && <span class="muted"> with {manager}</span>}
+      {cause ? <span class="muted">, along with {cause.kind} {cause.name}</span>
+        : manager && !isByController(change) && <span class="muted"> with {manager}</span>}
     </span>
     : <span class="muted">Author not recorded</span>;
 }
@@ -98,8 +107,13 @@ interface Props {
   children: (listing: Listing) => ComponentChildren;
 }
 
-/** Like Async, but it explains a server that keeps no history. */
+/** Like Async, but it explains a server that keeps no history, and a list that the user may not see. */
 export function WithHistory({of, children}: Props): JSX.Element {
+  if (of.data?.forbidden) {
+    return <Notice tone="warn" title="You do not have permission">
+      You see the changes of the objects that you may list, and here you may list none. Choose another namespace.
+    </Notice>;
+  }
   return of.error instanceof ApiError && of.error.status === 404
     ? <div class="card"><Empty title="This server keeps no history">
       To record changes from now on, restart each server with <code>--history-retention</code> and{' '}

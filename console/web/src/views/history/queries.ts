@@ -3,7 +3,7 @@ import {withQuery} from '../../api/paths';
 import type {Change, KubeObject} from '../../api/types';
 import {read} from '../yaml/objects';
 
-type Named = Pick<Change, 'group' | 'resource' | 'name'> & {namespace?: string};
+export type Named = Pick<Change, 'group' | 'resource' | 'name'> & {namespace?: string};
 
 export interface Listing {
   /** Newest first. */
@@ -12,6 +12,8 @@ export interface Listing {
   more: boolean;
   /** The history is complete from this time. */
   since: string;
+  /** True if the user may list nothing there. */
+  forbidden?: boolean;
 }
 
 const PATH = '/keelson/v1/history';
@@ -21,7 +23,7 @@ export const PRESENT = '9999-01-01T00:00:00Z';
 
 async function list<F extends string>(field: F, url: string, signal: AbortSignal): Promise<Listing> {
   const body = await request<Record<F, Change[]> & Omit<Listing, 'items'>>(url, {signal});
-  return {items: body[field], more: body.more, since: body.since};
+  return {items: body[field], more: body.more, since: body.since, forbidden: body.forbidden};
 }
 
 export function versionsOf({group, resource, namespace, name}: Named, signal: AbortSignal): Promise<Listing> {

@@ -8,7 +8,7 @@ import type {KubeObject} from '../../api/types';
 import {count} from '../../ui/format';
 import {Badge, Card} from '../../ui/layout';
 import {Async} from '../../ui/states';
-import {leaderOf, roleOf, type Findings, type Member} from './findings';
+import {leaderOf, roleOf, type Status, type Member} from './status';
 import {StoreFacts} from './StoreFacts';
 
 const LEASES = {group: 'coordination.k8s.io', version: 'v1', resource: 'leases'};
@@ -24,8 +24,8 @@ interface Duty {
   holder: string;
 }
 
-export function Members({findings}: {findings: Loaded<Findings>}): JSX.Element {
-  const {data} = findings;
+export function Members({status}: {status: Loaded<Status>}): JSX.Element {
+  const {data} = status;
   const leased = useDuties();
   // Without a quorum, nobody can renew a lease.
   const duties = data?.quorum ? leased : [];
@@ -36,12 +36,12 @@ export function Members({findings}: {findings: Loaded<Findings>}): JSX.Element {
     <Card title="Members" flush actions={data && <Badge tone={data.quorum ? 'good' : 'bad'}>
       {data.quorum ? 'Quorum' : 'No quorum'}: {responding} of {voters.length} respond
     </Badge>}>
-      <Async of={findings}>{current => <>
-        <Diagram findings={current} duties={duties} />
+      <Async of={status}>{current => <>
+        <Diagram status={current} duties={duties} />
         {elsewhere.map(({name, holder}) => <p key={name} class="members-note muted small">
           A separate process on {holder.split('_')[0]} runs the {name}.
         </p>)}
-        <StoreFacts findings={current} />
+        <StoreFacts status={current} />
       </>}</Async>
     </Card>
   </div>;
@@ -64,16 +64,16 @@ function performs(member: Member, {holder}: Duty): boolean {
 }
 
 /** The leader on the left, with a line to each member that it replicates to. */
-function Diagram({findings, duties}: {findings: Findings; duties: Duty[]}): JSX.Element {
-  const leader = leaderOf(findings);
-  const others = findings.members.filter(member => member !== leader);
+function Diagram({status, duties}: {status: Status; duties: Duty[]}): JSX.Element {
+  const leader = leaderOf(status);
+  const others = status.members.filter(member => member !== leader);
   const tile = (member: Member): JSX.Element => <Tile key={member.id} member={member}
-    isSelf={member.id === findings.self} duties={duties.filter(duty => performs(member, duty))} />;
+    isSelf={member.id === status.self} duties={duties.filter(duty => performs(member, duty))} />;
   const middle = others.length / 2;
   return <div class={others.length ? 'members' : 'members alone'}>
     {leader ? tile(leader) : <div class="member vacant">
       <strong>No leader</strong>
-      <span class="muted small">{findings.quorum ? 'An election is in progress.' : 'Nothing can be changed.'}</span>
+      <span class="muted small">{status.quorum ? 'An election is in progress.' : 'Nothing can be changed.'}</span>
     </div>}
     {others.length > 0 && <>
       <div class="member-links">

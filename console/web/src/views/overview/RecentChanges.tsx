@@ -11,7 +11,7 @@ import {KEPT, useRecentChanges} from './changes';
 
 export function RecentChanges({namespace}: {namespace: string}): JSX.Element | null {
   const {data, error} = useRecentChanges(namespace);
-  if (data === null) {
+  if (data === null || data?.forbidden) {
     return null;
   }
   return <Card title="Recent changes" flush
@@ -30,7 +30,8 @@ export function RecentChanges({namespace}: {namespace: string}): JSX.Element | n
 function Changes({changes, namespace}: {changes: Change[]; namespace: string}): JSX.Element {
   return <ul class="overview-list">
     {changes.map(change => {
-      const {kind, name, user = 'unknown'} = change;
+      const {kind, name, cause} = change;
+      const {user = 'unknown'} = cause ?? change;
       const {verb, tone} = describe(change);
       return <li key={`${change.revision} ${change.uid}`} class={`recent-change ${tone}`}>
         <span class="dot" />
@@ -40,7 +41,7 @@ function Changes({changes, namespace}: {changes: Change[]; namespace: string}): 
         </span>
         <span class="muted small"><Age time={change.time} suffix=" ago" /></span>
         <span class="muted small truncate" title={user}>
-          {verb} by <strong>{shortName(user)}</strong>
+          {verb} by <strong>{shortName(user)}</strong>{cause && `, along with ${cause.kind} ${cause.name}`}
         </span>
       </li>;
     })}

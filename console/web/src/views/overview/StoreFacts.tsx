@@ -1,13 +1,13 @@
 import type {JSX} from 'preact';
 import {bytes, count, duration} from '../../ui/format';
-import type {Findings} from './findings';
+import type {Status} from './status';
 
 type Fact = [value: string, note: string];
 
-export function StoreFacts({findings}: {findings: Findings}): JSX.Element {
+export function StoreFacts({status}: {status: Status}): JSX.Element {
   const facts: [string, Fact][] = [
-    ['Store', size(findings)], ['Last backup', backup(findings)], ['Certificates', certificates(findings)],
-    ['Alarms', alarms(findings)],
+    ['Store', size(status)], ['Last backup', backup(status)], ['Certificates', certificates(status)],
+    ['Alarms', alarms(status)],
   ];
   return <dl class="store-facts">
     {facts.map(([label, [value, note]]) => <div key={label}>
@@ -17,13 +17,13 @@ export function StoreFacts({findings}: {findings: Findings}): JSX.Element {
   </dl>;
 }
 
-function size({members}: Findings): Fact {
+function size({members}: Status): Fact {
   const [largest] = [...members].sort((a, b) => (b.dbSizeBytes ?? 0) - (a.dbSizeBytes ?? 0));
   return largest?.dbSizeBytes
     ? [bytes(largest.dbSizeBytes), largest.quotaBytes ? `quota ${bytes(largest.quotaBytes)}` : ''] : ['Unknown', ''];
 }
 
-function backup({backups = []}: Findings): Fact {
+function backup({backups = []}: Status): Fact {
   const [last] = [...backups].sort((a, b) => (a.ageSeconds ?? Number.MAX_VALUE) - (b.ageSeconds ?? Number.MAX_VALUE));
   if (last?.ageSeconds !== undefined) {
     return [`${duration(last.ageSeconds * 1000)} ago`, `on ${last.server}`];
@@ -32,8 +32,8 @@ function backup({backups = []}: Findings): Fact {
   return interval ? ['None yet', `one every ${duration(interval * 1000)}`] : ['None', 'none is scheduled'];
 }
 
-function certificates(findings: Findings): Fact {
-  const [first] = [...findings.certificates].sort((a, b) => Date.parse(a.expires) - Date.parse(b.expires));
+function certificates(status: Status): Fact {
+  const [first] = [...status.certificates].sort((a, b) => Date.parse(a.expires) - Date.parse(b.expires));
   if (!first) {
     return ['Unknown', ''];
   }
@@ -41,8 +41,8 @@ function certificates(findings: Findings): Fact {
   return [hasExpired ? 'Expired' : `${count(first.daysLeft, 'day')} left`, `${first.name} of ${first.owner}`];
 }
 
-function alarms(findings: Findings): Fact {
+function alarms(status: Status): Fact {
   const distinct = (field: 'type' | 'member'): string =>
-    [...new Set(findings.alarms.map(alarm => alarm[field]))].join(', ');
-  return findings.alarms.length ? [distinct('type'), `on ${distinct('member')}`] : ['None', ''];
+    [...new Set(status.alarms.map(alarm => alarm[field]))].join(', ');
+  return status.alarms.length ? [distinct('type'), `on ${distinct('member')}`] : ['None', ''];
 }

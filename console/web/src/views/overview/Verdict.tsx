@@ -1,95 +1,59 @@
 import type {JSX} from 'preact';
-import type {Loaded} from '../../api/load';
-import {here, useParameter} from '../../app/location';
+import {useNow} from '../../ui/Age';
 import {count} from '../../ui/format';
 import {Icon} from '../../ui/Icon';
-import {Badge} from '../../ui/layout';
 import type {Tone} from '../../ui/states';
-import {isReady, type Node} from '../object/fields';
-import {leaderOf, type Findings} from './findings';
-import {memberProblems, nodeProblems, workloadProblems, type Problem} from './problems';
-import type {WorkloadKind} from './workloads';
-
-/** Data that is null is not for this user, or does not exist on this server. */
-interface Sources {
-  findings: Loaded<Findings | null>;
-  nodes: Loaded<Node[] | null>;
-  workloads: Loaded<WorkloadKind[] | null>;
-  namespace: string;
-}
-
-const SHOWN_MAX = 5;
+import {FindingRows} from '../findings/FindingRows';
+import {toneOfFinding} from '../findings/findings';
+import {ProblemRow} from '../findings/ProblemRow';
+import {isReady} from '../object/fields';
+import {useUndo} from '../undo/UndoButton';
+import {caveatsOf, verdictOf, type Sources} from './health';
+import {memberProblems, reportedProblems, upgradeProblems} from './problems';
+import {leaderOf} from './status';
 
 /** Says whether anything is wrong, and what. */
 export function Verdict(sources: Sources): JSX.Element {
-  const {findings, nodes, workloads, namespace} = sources;
-  const [extent] = useParameter('problems');
-  const problems = [
-    ...findings.data ? memberProblems(findings.data) : [],
-    ...nodeProblems(nodes.data ?? []),
-    ...workloadProblems(workloads.data ?? [], namespace),
+  const {status, nodes, workloads, upgrade, namespace} = sources;
+  const {onUndo, undoDialog} = useUndo();
+  const {diagnosis, kinds = []} = workloads.data ?? {};
+  const findings = diagnosis?.findings ?? [];
+  const others = [
+    ...status.data ? memberProblems(status.data) : [],
+    ...upgrade.data ? upgradeProblems(upgrade.data) : [],
+    ...diagnosis ? [] : reportedProblems(nodes.data ?? [], kinds),
   ];
-  const shown = extent === 'all' ? problems : problems.slice(0, SHOWN_MAX);
-  const [tone, headline] = verdictOf(sources, problems);
-  return <section class={`card flush verdict ${tone}`} aria-label="Health">
-    <div class="verdict-head">
-      <span class="verdict-mark"><Icon name={tone} size={24} /></span>
-      <div class="grow">
-        <h2 aria-live="polite">{headline}</h2>
-        <p class="muted">{summaryOf(sources).join(' · ') || '\u00a0'}</p>
-      </div>
+  const tones = [...others.map(({tone}) => tone), ...findings.map(toneOfFinding)];
+  const caveats = caveatsOf(sources);
+  return <>
+    <section class="card flush verdict" aria-label="Health">
+      <Headline sources={sources} problems={tones} />
+      {tones.length > 0 && <ul class="problems" aria-label="Problems">
+        {others.map(problem => <ProblemRow {...problem} />)}
+        <FindingRows findings={findings} namespace={namespace} onUndo={onUndo} />
+      </ul>}
+      {caveats.length > 0 && <div class="overview-more muted">{caveats.map(caveat => <p>{caveat}</p>)}</div>}
+    </section>
+    {undoDialog}
+  </>;
+}
+
+function Headline({sources, problems}: {sources: Sources; problems: Tone[]}): JSX.Element {
+  const [tone, headline] = verdictOf(sources, problems, useNow());
+  return <div class={`verdict-head ${tone}`}>
+    <span class="verdict-mark"><Icon name={tone} size={24} /></span>
+    <div class="grow">
+      <h2 aria-live="polite">{headline}</h2>
+      <p class="muted">{summaryOf(sources).join(' · ') || '\u00a0'}</p>
     </div>
-    {problems.length > 0 && <ul class="overview-list" aria-label="Problems">
-      {shown.map(problem => <ProblemRow key={`${problem.title} ${problem.reason}`} problem={problem} />)}
-    </ul>}
-    {problems.length > SHOWN_MAX && <a class="overview-more" href={here({problems: extent === 'all' ? '' : 'all'})}>
-      {extent === 'all' ? 'Show fewer' : `Show all ${problems.length}`}
-    </a>}
-  </section>;
+  </div>;
 }
 
-function ProblemRow({problem: {tone, title, reason, detail, href, action}}: {problem: Problem}): JSX.Element {
-  return <li>
-    <a class={`problem ${tone}`} href={href}>
-      <Icon name={tone} />
-      <span class="grow">
-        <strong>{title}</strong> {reason && <Badge>{reason}</Badge>}
-        {detail && <span class="problem-detail muted">{detail}</span>}
-      </span>
-      <span class="problem-action"><span>{action}</span><Icon name="right" size={14} /></span>
-    </a>
-  </li>;
-}
-
-/** All is well only if every source has just said so. */
-function verdictOf({findings, nodes, workloads, namespace}: Sources, problems: Problem[]): [Tone, string] {
-  const all = [findings, nodes, workloads];
-  if (findings.data?.health === 'down') {
-    return ['bad', 'The cluster is down'];
-  }
-  if (findings.data?.health === 'unknown') {
-    return ['warn', 'The cluster does not respond in time'];
-  }
-  if (problems.length) {
-    return ['warn', `${count(problems.length, 'problem needs', 'problems need')} attention`];
-  }
-  if (all.some(({error}) => error)) {
-    return ['neutral', 'The state of the cluster is unknown'];
-  }
-  if (all.some(({data}) => data === undefined)) {
-    return ['neutral', 'Checking…'];
-  }
-  if (!findings.data && !nodes.data && !workloads.data?.length) {
-    return ['neutral', `You may not list workloads in ${namespace || 'all namespaces'}`];
-  }
-  return ['good', namespace ? `Everything in ${namespace} is healthy` : 'Everything is healthy'];
-}
-
-function summaryOf({findings, nodes, workloads, namespace}: Sources): string[] {
+function summaryOf({status, nodes, workloads, namespace}: Sources): string[] {
   const parts = [];
-  if (findings.data) {
-    const leader = leaderOf(findings.data);
-    const {length} = findings.data.members;
+  if (status.data) {
+    const leader = leaderOf(status.data);
+    const {length} = status.data.members;
     parts.push(!leader ? 'No leader'
       : length === 1 ? `${leader.name} is the only member` : `${leader.name} is the leader of ${length} members`);
   }
@@ -97,12 +61,12 @@ function summaryOf({findings, nodes, workloads, namespace}: Sources): string[] {
     const {length} = nodes.data;
     parts.push(length ? `${nodes.data.filter(isReady).length} of ${count(length, 'node')} ready` : 'no nodes');
   }
-  const pods = workloads.data?.find(({kind}) => kind === 'Pod');
+  const pods = workloads.data?.kinds.find(({kind}) => kind === 'Pod');
   if (pods) {
     parts.push(`${count(pods.total, 'pod')}${namespace && ` in ${namespace}`}`);
   }
-  if (findings.data?.failover) {
-    parts.push(`failover: ${findings.data.failover}`);
+  if (status.data?.failover) {
+    parts.push(`failover: ${status.data.failover}`);
   }
   return parts;
 }

@@ -1,10 +1,10 @@
 import './workloads.css';
 import type {JSX} from 'preact';
 import type {Loaded} from '../../api/load';
-import {listLink} from '../../app/links';
+import {listLink, objectLink} from '../../app/links';
 import {Card} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
-import {unreadyLink, type WorkloadKind} from './workloads';
+import type {WorkloadKind} from './workloads';
 
 const NAMED_MAX = 3;
 
@@ -35,7 +35,9 @@ function KindRow({kind, namespace}: {kind: WorkloadKind; namespace: string}): JS
       {healthy.toLocaleString('en')} <span class="muted">of {total.toLocaleString('en')} healthy</span>
     </span>
     {named.map(each => <div key={`${each.namespace}/${each.name}`} class="small muted truncate">
-      <a href={unreadyLink(kind, each)}>{namespace ? '' : `${each.namespace}/`}{each.name}</a>: {each.message}
+      <a href={objectLink(kind, each.namespace, each.name)}>
+        {namespace ? '' : `${each.namespace}/`}{each.name}
+      </a>: {each.message}
     </div>)}
   </li>;
 }

@@ -1,13 +1,13 @@
+import {serverNow} from '../../api/clock';
+import {request} from '../../api/http';
 import type {Loaded} from '../../api/load';
+import {useOptionalRoute} from '../../api/optionalRoute';
 import {withQuery} from '../../api/paths';
-import {objectLink} from '../../app/links';
-import {useOptionalRoute} from './optionalRoute';
+import type {Diagnosis} from '../findings/findings';
 
-export interface Unready {
+interface Unready {
   namespace: string;
   name: string;
-  /** Pods of one controller that have the same reason are listed once. */
-  count: number;
   /** Otherwise it is only starting or rolling out. */
   failing: boolean;
   reason: string;
@@ -25,18 +25,16 @@ export interface WorkloadKind {
   objects: Unready[];
 }
 
-const TABS: Record<string, string> = {
-  Unschedulable: 'why', SchedulingGated: 'why', SchedulerError: 'why', CrashLoopBackOff: 'logs',
-};
-
-/** The kinds that the user may list. */
-export function useWorkloads(namespace: string): Loaded<WorkloadKind[] | null> {
-  const {data, error} =
-    useOptionalRoute<{kinds: WorkloadKind[]}>(withQuery('/keelson/v1/workloads', {namespace}), 2000);
-  return {data: data && data.kinds, error};
+export interface Workloads {
+  /** The kinds that the user may list. */
+  kinds: WorkloadKind[];
+  /** A separate API server and earlier releases have none. */
+  diagnosis?: Diagnosis;
+  /** The time of the response in milliseconds. */
+  received: number;
 }
 
-/** Leads to the tab that explains the reason. */
-export function unreadyLink(kind: WorkloadKind, {namespace, name, reason}: Unready): string {
-  return objectLink(kind, namespace, name, {tab: Object.hasOwn(TABS, reason) ? TABS[reason] : undefined});
+export function useWorkloads(namespace: string): Loaded<Workloads | null> {
+  return useOptionalRoute(withQuery('/keelson/v1/workloads', {namespace}), 2000, async (path, signal) =>
+    ({...await request<Omit<Workloads, 'received'>>(path, {signal}), received: serverNow()}));
 }

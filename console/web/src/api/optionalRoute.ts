@@ -1,6 +1,6 @@
 import {useState} from 'preact/hooks';
-import {ApiError, request} from '../../api/http';
-import {useLoad, type Loaded} from '../../api/load';
+import {ApiError, request} from './http';
+import {useLoad, type Loaded} from './load';
 
 /** A server that hangs must not leave its last verdict on the page. */
 const TIMEOUT_SECONDS = 15;

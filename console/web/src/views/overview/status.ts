@@ -1,6 +1,6 @@
 import {useCan} from '../../api/access';
 import type {Loaded} from '../../api/load';
-import {useOptionalRoute} from './optionalRoute';
+import {useOptionalRoute} from '../../api/optionalRoute';
 
 export interface Member {
   name: string;
@@ -17,7 +17,7 @@ export interface Member {
 }
 
 /** The document of `keelson status -o json`. The server decides what is a problem. */
-export interface Findings {
+export interface Status {
   health: 'healthy' | 'degraded' | 'unknown' | 'down';
   problems: string[];
   /** The id of the member that serves this page. */
@@ -33,9 +33,9 @@ export interface Findings {
 const STATUS = '/keelson/v1/status';
 
 /** The data is null if the user may not see members, or the server has none. */
-export function useFindings(): Loaded<Findings | null> {
+export function useStatus(): Loaded<Status | null> {
   const mayRead = useCan({verb: 'get', path: STATUS});
-  const loaded = useOptionalRoute<Findings>(mayRead ? `${STATUS}?findings=true` : undefined, 1500);
+  const loaded = useOptionalRoute<Status>(mayRead ? `${STATUS}?findings=true` : undefined, 1500);
   return mayRead === false ? {data: null} : loaded;
 }
 
@@ -43,6 +43,6 @@ export function roleOf({role, state}: Member): Member['role'] | 'unreachable' {
   return state === 'unreachable' ? state : role;
 }
 
-export function leaderOf({members}: Findings): Member | undefined {
+export function leaderOf({members}: Status): Member | undefined {
   return members.find(member => roleOf(member) === 'leader');
 }

@@ -1,0 +1,57 @@
+import type {JSX} from 'preact';
+import type {Change} from '../../api/types';
+import {objectLink} from '../../app/links';
+import {useParameter} from '../../app/location';
+import {Author, When, describe, objectKey} from '../history/change';
+import {UndoButton, type OnUndo} from '../undo/UndoButton';
+import {isSameObject, toneOfFinding, type Finding, type Reference} from './findings';
+import {ProblemRow} from './ProblemRow';
+
+interface Props {
+  /** Objects in other namespaces are named with theirs. */
+  namespace: string;
+  /** The object whose page this is. */
+  subject?: Reference;
+  onUndo: OnUndo;
+}
+
+const LOOKS = {summary: 'See details', logs: 'See logs', yaml: 'See YAML', why: 'See why'};
+const RELATED_MAX = 3;
+
+export function FindingRows({findings, ...props}: Props & {findings: Finding[]}): JSX.Element {
+  return <>{findings.map(finding =>
+    <FindingRow key={`${objectKey(finding.object)} ${finding.code}`} finding={finding} {...props} />)}</>;
+}
+
+function FindingRow({finding, namespace, subject, onUndo}: Props & {finding: Finding}): JSX.Element {
+  const {object, code, since, cause, remedy, change, look: {object: target, tab, container, previous}} = finding;
+  const isSubject = (other: Reference): boolean => subject !== undefined && isSameObject(subject, other);
+  const isOpen = (useParameter('tab')[0] || 'summary') === tab && isSubject(target) && !previous;
+  const href = objectLink(target, target.namespace, target.name, {tab, container, previous: previous || undefined});
+  const related = finding.related.filter(each => !isSubject(each));
+  return <ProblemRow tone={toneOfFinding(finding)} code={code} since={since} cause={cause}
+    title={isSubject(object) ? `This ${object.kind}` : <Link to={object} namespace={namespace} />}
+    link={isOpen ? undefined : {href, label: LOOKS[tab]}}>
+    <dl class="problem-facts small">
+      <dt>Remedy</dt><dd>{remedy}</dd>
+      {related.length > 0 && <><dt>Related</dt><dd>
+        {related.slice(0, RELATED_MAX).map((each, index) =>
+          <>{index > 0 && ', '}<Link to={each} namespace={object.namespace} /></>)}
+        {related.length > RELATED_MAX && ` and ${related.length - RELATED_MAX} more`}
+      </dd></>}
+      {change && <><dt>Last change</dt><dd class="row">
+        <span>
+          <Link to={change} namespace={object.namespace} version={change} /> {describe(change).verb} by{' '}
+          <Author change={change} />, <When change={change} />
+        </span>
+        <UndoButton change={change} onUndo={onUndo} />
+      </dd></>}
+    </dl>
+  </ProblemRow>;
+}
+
+function Link({to, namespace, version}: {to: Reference; namespace: string; version?: Change}): JSX.Element {
+  return <a href={objectLink(to, to.namespace, to.name, version && {tab: 'history', to: version.revision})}>
+    {to.kind} {to.namespace && to.namespace !== namespace && `${to.namespace}/`}{to.name}
+  </a>;
+}

@@ -1,0 +1,65 @@
+import type {JSX} from 'preact';
+import {withQuery} from '../../api/paths';
+import type {KubeObject} from '../../api/types';
+import {navigate} from '../../app/location';
+import {toYaml} from '../../editor/yaml';
+import {Badge} from '../../ui/layout';
+import {Notice, type Tone} from '../../ui/states';
+import {Author, When, describe} from '../history/change';
+import {NEW_OBJECTS, discardDraft, draft} from '../yaml/draft';
+import {ObjectDiff} from '../yaml/ObjectDiff';
+import {Rejection, Warnings} from '../yaml/outcomes';
+import type {Step, Trial} from './plan';
+
+interface Props {
+  trial: Trial;
+  /** Whether it is the only step of its plan. */
+  isAlone: boolean;
+  isChosen: boolean;
+  onChoose: (isChosen: boolean) => void;
+}
+
+const ACTIONS: Record<Step['action'], [string, Tone]> = {
+  create: ['Create again', 'good'], update: ['Update', 'info'], delete: ['Delete', 'bad'],
+  none: ['Nothing to do', 'neutral'],
+};
+
+/** The server warns about a deletion if it takes data or other objects with it. */
+export function needsConsent({action, conflicts, warnings}: Step): boolean {
+  return conflicts.length > 0 || (action === 'delete' && warnings.length > 0);
+}
+
+export function StepReview({trial: {step, written, error}, isAlone, isChosen, onChoose}: Props): JSX.Element {
+  const {object: {kind, name}, action, changes, live, result, conflicts, warnings} = step;
+  const [label, tone] = ACTIONS[action];
+  const [change] = changes;
+  return <section class="stack undo-step" aria-label={`${kind} ${name}`}>
+    <header class="row">
+      <Badge tone={tone}>{label}</Badge>
+      <h3>{kind} {name}</h3>
+      <span class="muted small">{changes.length > 1 ? `${changes.length} changes`
+        : change?.user && <>{describe(change).verb} by <Author change={change} />, <When change={change} /></>}</span>
+      {action !== 'none' && (!isAlone || needsConsent(step)) && <label class="row">
+        <input type="checkbox" checked={isChosen} onChange={() => onChoose(!isChosen)} />
+        {needsConsent(step) ? `${label} anyway` : 'Include'}
+      </label>}
+    </header>
+    {conflicts.length > 0 && <Notice tone="bad" title="Conflicts">
+      <ul class="review-list">{conflicts.map(conflict => <li>{conflict}</li>)}</ul>
+    </Notice>}
+    {error && <Rejection error={error} />}
+    {error && isAlone && action === 'create' && result
+      && <div><button type="button" onClick={() => editAsNew(result)}>Edit before creating</button></div>}
+    {action === 'none' ? <p class="muted">{warnings.join(' ')}</p> : <>
+      <Warnings warnings={[...warnings, ...written?.warnings ?? []]} />
+      <ObjectDiff before={live} after={written?.result ?? result} />
+    </>}
+  </section>;
+}
+
+function editAsNew(object: KubeObject): void {
+  if (discardDraft()) {
+    navigate(withQuery('/ui/create', {namespace: object.metadata.namespace}));
+    draft.value = {subject: NEW_OBJECTS, text: toYaml(object)};
+  }
+}

@@ -1,0 +1,36 @@
+// The part of undo that pages load at once. The dialog, with the YAML library, is loaded when it opens.
+import type {JSX} from 'preact';
+import {useState} from 'preact/hooks';
+import {useCan, type ResourceAccess} from '../../api/access';
+import type {Change} from '../../api/types';
+import {lazy} from '../../ui/lazy';
+import {isDeletion} from '../history/change';
+import type {Goal} from './plan';
+
+export type OnUndo = (goal: Goal) => void;
+
+const UndoDialog = lazy(() => import('./UndoDialog'));
+
+/** The page renders the dialog, because the row that opens it may disappear with the next poll. */
+export function useUndo(onDone?: () => void): {onUndo: OnUndo; undoDialog?: JSX.Element} {
+  const [goal, setGoal] = useState<Goal>();
+  return {
+    onUndo: setGoal,
+    undoDialog: goal && <UndoDialog goal={goal} onDone={onDone} onClose={() => setGoal(undefined)} />,
+  };
+}
+
+/** It names no object, so that the rows of a list share their permission reviews. */
+export function accessToUndo(change: Change): ResourceAccess {
+  const {group, resource, namespace, operation} = change;
+  const verb = isDeletion(change) ? 'create' : operation === 'create' ? 'delete' : 'update';
+  return {verb, group, resource, namespace};
+}
+
+export function UndoButton(props: {change: Change; onUndo: OnUndo; inList?: boolean}): JSX.Element | null {
+  const {change, onUndo, inList} = props;
+  const isReversible = change.operation !== 'existing' && !['status', 'binding'].includes(change.subresource ?? '');
+  const mayUndo = useCan(isReversible ? {...accessToUndo(change), name: inList ? undefined : change.name} : undefined);
+  return !mayUndo ? null : <button class={inList ? 'quiet' : ''} aria-label="Undo this change"
+    onClick={() => onUndo({undo: change})}>{inList ? 'Undo' : 'Undo this change'}</button>;
+}

@@ -1,0 +1,78 @@
+import './undo.css';
+import type {JSX} from 'preact';
+import {useEffect, useRef, useState} from 'preact/hooks';
+import {asError} from '../../api/http';
+import {useLoad} from '../../api/load';
+import {Confirm} from '../../ui/Confirm';
+import {count} from '../../ui/format';
+import {Async, Empty} from '../../ui/states';
+import {toast} from '../../ui/toasts';
+import {clockTime, objectKey, revisionAndTime} from '../history/change';
+import {apply, rehearse, type Goal, type Trial} from './plan';
+import {StepReview, needsConsent} from './StepReview';
+
+interface Props {
+  goal: Goal;
+  onDone?: () => void;
+  onClose: () => void;
+}
+
+/** Shows what an undo or a restore would write, and applies the steps that the user chooses. */
+export default function UndoDialog({goal, onDone, onClose}: Props): JSX.Element {
+  const [failures, setFailures] = useState(0);
+  const loaded = useLoad(signal => rehearse(goal, signal), [goal, failures]);
+  // A choice belongs to one trial, so it does not carry over to a new plan.
+  const [choices, setChoices] = useState(new Map<Trial, boolean>());
+  const isOpen = useRef(true);
+  useEffect(() => () => void (isOpen.current = false), []);
+  const possible = loaded.data?.filter(({step}) => step.action !== 'none') ?? [];
+  const chosen = possible.filter(trial => choices.get(trial) ?? !needsConsent(trial.step));
+  const isRejected = chosen.some(({error}) => error);
+  const {title, verb, intro, success} = wordsOf(goal, chosen.length);
+
+  async function confirm(): Promise<void> {
+    await apply(goal, chosen.map(({step}) => step)).catch((cause: unknown) => {
+      setFailures(failures + 1);
+      if (!isOpen.current) {
+        toast(asError(cause).message, 'bad');
+      }
+      throw cause;
+    });
+    toast(success);
+    onDone?.();
+  }
+
+  return <Confirm wide title={title} verb={verb} disabled={chosen.length === 0 || isRejected}
+    danger={chosen.some(({step}) => step.action === 'delete' || needsConsent(step))}
+    onConfirm={confirm} onClose={onClose}>
+    <div class="stack review-body"><Async of={loaded}>{trials => <>
+      <p class="muted">{intro}</p>
+      {trials.length === 0 && <Empty title="Nothing to undo">The history has no such changes.</Empty>}
+      {trials.map(trial => <StepReview key={objectKey(trial.step.object)} trial={trial} isAlone={trials.length === 1}
+        isChosen={chosen.includes(trial)} onChoose={choice => setChoices(new Map(choices).set(trial, choice))} />)}
+    </>}</Async></div>
+    {possible.length > 1 && <p class="muted small" role="status">
+      {chosen.length} of {possible.length} objects included.
+      {isRejected && ' To continue, exclude those that the server rejects.'}
+    </p>}
+  </Confirm>;
+}
+
+function wordsOf(goal: Goal, objects: number): Record<'title' | 'verb' | 'intro' | 'success', string> {
+  const dryRun = 'This is the result of a dry run on the server.';
+  if ('user' in goal) {
+    return {
+      title: `Undo the changes of ${goal.user}?`, verb: 'Undo',
+      intro: `In ${goal.namespace}, since ${clockTime(goal.since)}. Others' changes to other fields stay. ${dryRun}`,
+      success: `Changes to ${count(objects, 'object')} undone.`,
+    };
+  }
+  const {kind, name} = 'undo' in goal ? goal.undo : goal.restore;
+  return 'undo' in goal ? {
+    title: `Undo this change to ${kind} ${name}?`, verb: 'Undo', success: `Change to ${kind} ${name} undone.`,
+    intro: `Later changes to other fields stay. ${dryRun}`,
+  } : {
+    title: `Restore ${kind} ${name}?`, verb: 'Restore', success: `${kind} ${name} restored.`,
+    intro: `The object goes back to revision ${revisionAndTime(goal.restore)}. ${dryRun}`,
+  };
+}

@@ -1,0 +1,105 @@
+import type {Page} from '@playwright/test';
+import {button, confirmDialog} from './editing';
+import {busyboxPod, expect, test} from './fixtures';
+import {trackReviews} from './reviews';
+
+const ALICE = ['--as=alice', '--as-group=system:masters'];
+const data = (values: object) => ['-p', JSON.stringify({data: values})];
+const settings = (name: string) => ({apiVersion: 'v1', kind: 'ConfigMap', metadata: {name}, data: {a: 'old'}});
+const changes = (page: Page, hasText: string | RegExp) =>
+  page.getByRole('region', {name: 'Changes'}).getByRole('listitem').filter({hasText});
+
+test('a finding names the change that caused it, and undoes it', async ({page, viewer, namespace, apply, kubectl}) => {
+  await apply(busyboxPod('web'));
+  await kubectl('wait', '--for=condition=Ready', '--timeout=200s', 'pod/web');
+  await kubectl('expose', 'pod', 'web', '--port=80');
+  await kubectl(...ALICE, 'set', 'selector', 'service/web', 'app=wbe');
+  const finding = (on: Page) => on.getByRole('list', {name: 'Problems'}).getByRole('listitem').filter({hasText: 'wbe'});
+  await page.goto(`/ui/?namespace=${namespace}`);
+  await expect(finding(page)).toContainText(/Remedy.*Last change.*Service web updated by alice.* ago/);
+
+  const reviewed = trackReviews(viewer);
+  await viewer.goto(`/ui/r/core/services/web?namespace=${namespace}`);
+  await expect(finding(viewer)).toContainText(/This Service.*alice/);
+  await reviewed('update', 'services');
+  await expect(button(viewer, 'Undo this change')).toBeHidden();
+
+  await button(finding(page), 'Undo this change').click();
+  await expect(page.getByRole('dialog').locator('ins')).toHaveText('app: web');
+  expect(await kubectl('get', 'service', 'web', '-o', 'jsonpath={.spec.selector.app}')).toBe('wbe');
+  await confirmDialog(page, 'Undo');
+  expect(await kubectl('get', 'service', 'web', '-o', 'jsonpath={.spec.selector.app}')).toBe('web');
+  await expect(finding(page)).toBeHidden();
+});
+
+test('an undo hides the values of a Secret, and keeps a concurrent edit', async ({page, namespace, kubectl}) => {
+  await kubectl('create', 'secret', 'generic', 'login', '--from-literal=word=hunter2');
+  await kubectl(...ALICE, 'patch', 'secret', 'login', ...data({word: btoa('mistake')}));
+  await page.goto(`/ui/history?namespace=${namespace}`);
+  await button(changes(page, 'alice'), 'Undo this change').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.locator('del, ins')).toHaveText(['word: (hidden)', 'word: (hidden, changed)']);
+  await button(dialog, 'Reveal values').click();
+  await expect(dialog.locator('ins')).toContainText(btoa('hunter2'));
+  await kubectl('label', 'secret', 'login', 'team=shop');
+  await confirmDialog(page, 'Undo');
+  expect(await kubectl('get', 'secret', 'login', '-o', 'jsonpath={.data.word} {.metadata.labels.team}'))
+    .toBe(`${btoa('hunter2')} shop`);
+});
+
+test('an undo overwrites an edit of the same field only on request', async ({page, namespace, apply, kubectl}) => {
+  const value = () => kubectl('get', 'configmap', 'app', '-o', 'jsonpath={.data.a}');
+  await apply(settings('app'));
+  await kubectl(...ALICE, 'patch', 'configmap', 'app', ...data({a: 'hers'}));
+  await page.goto(`/ui/r/core/configmaps/app?namespace=${namespace}&tab=history`);
+  await button(page, 'Undo this change').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.locator('del')).toHaveText('a: hers');
+  await kubectl('patch', 'configmap', 'app', ...data({a: 'later'}));
+  await button(dialog, 'Undo').click();
+  await expect(dialog).toContainText('Somebody has just changed it');
+  await expect(dialog.locator('del')).toHaveText('a: later');
+  await expect(button(dialog, 'Undo')).toBeDisabled();
+  expect(await value()).toBe('later');
+  await dialog.getByLabel('Update anyway').check();
+  await confirmDialog(page, 'Undo');
+  expect(await value()).toBe('old');
+});
+
+test('all changes of one user are undone, except those excluded', async ({page, namespace, apply, kubectl}) => {
+  await apply(settings('edited'), settings('removed'));
+  await kubectl(...ALICE, 'patch', 'configmap', 'edited', ...data({a: 'hers'}));
+  await kubectl(...ALICE, 'delete', 'configmap', 'removed');
+  await kubectl(...ALICE, 'create', 'configmap', 'added');
+  await kubectl(...ALICE, 'create', 'configmap', 'kept');
+  await kubectl('patch', 'configmap', 'edited', ...data({b: 'mine'}));
+  await page.goto(`/ui/history?namespace=${namespace}`);
+  await button(page, 'Undo a user\'s changes').click();
+  await page.getByRole('dialog').getByRole('combobox').selectOption('alice');
+  await button(page, 'Review').click();
+  await page.getByRole('region', {name: 'ConfigMap kept'}).getByLabel('Include').uncheck();
+  await expect(page.getByRole('dialog')).toContainText('3 of 4 objects included');
+  await confirmDialog(page, 'Undo');
+  expect(await kubectl('get', 'configmaps', '--field-selector=metadata.name!=kube-root-ca.crt', '-o',
+    'jsonpath={range .items[*]}{.metadata.name}:{.data.a}:{.data.b};{end}'))
+    .toBe('edited:old:mine;kept::;removed:old:;');
+});
+
+test('what goes with a namespace is attributed to who deleted that', async ({page, namespace, apply, kubectl}) => {
+  await apply(settings('app'));
+  const at = new Date().toISOString();
+  await kubectl(...ALICE, 'delete', 'namespace', namespace);
+  await page.goto(`/ui/history?namespace=${namespace}`);
+  await expect(changes(page, /Deleted\s*ConfigMap app/)).toContainText(`alice, along with Namespace ${namespace}`);
+  await expect(changes(page, /Deleted\s*Namespace/).first()).toContainText('alice');
+
+  await page.goto(`/ui/history?namespace=${namespace}&view=past&at=${at}`);
+  await expect(page.getByRole('listitem').filter({hasText: 'ConfigMap app'}))
+    .toContainText(/Deleted since.*deleted by alice/);
+});
+
+test('the changes of a forbidden namespace are not shown as none', async ({viewer}) => {
+  await viewer.goto('/ui/history?namespace=kube-system');
+  await expect(viewer.getByText('You do not have permission')).toBeVisible();
+  await expect(viewer.getByText('No changes')).toBeHidden();
+});
