@@ -10,6 +10,8 @@ interface Props {
   danger?: boolean;
   wide?: boolean;
   disabled?: boolean;
+  /** After a success, it stays open to show the result. */
+  staysOpen?: boolean;
   /** The dialog closes when this succeeds, and shows the error otherwise. */
   onConfirm: () => Promise<unknown>;
   onClose: () => void;
@@ -17,17 +19,29 @@ interface Props {
 }
 
 /** A modal dialog that asks before a change. It is open for as long as it is rendered. */
-export function Confirm({title, verb, danger, wide, disabled, onConfirm, onClose, children}: Props): JSX.Element {
+export function Confirm(props: Props): JSX.Element {
+  const {title, verb, danger, wide, disabled, staysOpen, onConfirm, onClose, children} = props;
   const dialog = useRef<HTMLDialogElement>(null);
+  const closer = useRef<HTMLButtonElement>(null);
   const heading = useId();
   const [busy, setBusy] = useState(false);
+  const [isDone, setDone] = useState(false);
   const [error, setError] = useState<Error>();
   useLayoutEffect(() => dialog.current?.showModal(), []);
+
+  function finish(): void {
+    if (staysOpen) {
+      setDone(true);
+      closer.current?.focus();
+    } else {
+      dialog.current?.close();
+    }
+  }
 
   async function confirm(): Promise<void> {
     setBusy(true);
     setError(undefined);
-    await onConfirm().then(() => dialog.current?.close(), (cause: unknown) => setError(asError(cause)));
+    await onConfirm().then(finish, (cause: unknown) => setError(asError(cause)));
     setBusy(false);
   }
 
@@ -40,8 +54,10 @@ export function Confirm({title, verb, danger, wide, disabled, onConfirm, onClose
       {children}
       {error && <Failure error={error} />}
       <footer class="row">
-        <button type="button" onClick={() => dialog.current?.close()}>Cancel</button>
-        <button class={danger ? 'primary danger' : 'primary'} disabled={busy || disabled}>{verb}</button>
+        <button ref={closer} type="button" onClick={() => dialog.current?.close()}>
+          {isDone ? 'Close' : 'Cancel'}
+        </button>
+        {!isDone && <button class={danger ? 'primary danger' : 'primary'} disabled={busy || disabled}>{verb}</button>}
       </footer>
     </form>
   </dialog>;

@@ -23,3 +23,9 @@ export function bytes(count: number): string {
 export function count(number: number, singular: string, plural = `${singular}s`): string {
   return `${number.toLocaleString('en')} ${number === 1 ? singular : plural}`;
 }
+
+/** CPU in kubectl's style below one core: "250m", "1 CPU", "1.5 CPUs". */
+export function cores(number: number): string {
+  const thousandths = Math.round(1000 * number);
+  return thousandths < 1000 ? `${thousandths}m` : count(Math.round(100 * number) / 100, 'CPU');
+}
