@@ -6,9 +6,10 @@ import {count} from '../../../ui/format';
 import {Badge} from '../../../ui/layout';
 import {Async, type Tone} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
-import {isReady, type Node, type Pod} from '../fields';
+import {isReady, type Node} from '../fields';
 import type {DialogProps} from '../props';
 import {evictAll, lossesOf, podsOn, stays, type Progress} from './eviction';
+import {ObjectName} from './ObjectName';
 import {patch} from './patch';
 
 const TONES: Record<Progress['state'], Tone> =
@@ -51,7 +52,7 @@ export default function Drain({kind, object, onClose}: DialogProps): JSX.Element
       </p>
       {evicted.length > 0 && <ul class="action-list">
         {[...new Set([...lossy, ...evicted])].map(pod => <li key={pod.metadata.uid} class="row">
-          <PodName pod={pod} />{lossesOf(pod).map(loss => <Badge key={loss} tone="warn">{loss}</Badge>)}
+          <ObjectName object={pod} />{lossesOf(pod).map(loss => <Badge key={loss} tone="warn">{loss}</Badge>)}
         </li>)}
       </ul>}
       {lossy.length > 0 && <label class="row">
@@ -68,15 +69,11 @@ function Running({progress}: {progress: Progress[]}): JSX.Element {
   const done = progress.filter(({state}) => state === 'Evicted').length;
   return <>
     <p role="status">Evicted {done} of {count(progress.length, 'pod')}. The drain stops if you leave this dialog.</p>
-    <progress class="drain" aria-label="Evicted pods" max={progress.length || 1} value={done} />
+    <progress class="action-progress" aria-label="Evicted pods" max={progress.length || 1} value={done} />
     <ul class="action-list">{progress.map(({pod, state, message}) => <li key={pod.metadata.uid} class="row">
-      <PodName pod={pod} />
+      <ObjectName object={pod} />
       {message && <span class="muted small">{message}</span>}
       <Badge tone={TONES[state]}>{state}</Badge>
     </li>)}</ul>
   </>;
-}
-
-function PodName({pod: {metadata}}: {pod: Pod}): JSX.Element {
-  return <span class="grow"><span class="muted">{metadata.namespace}/</span>{metadata.name}</span>;
 }

@@ -10,7 +10,7 @@ import {toast} from '../../../ui/toasts';
 import {ObjectDiff} from '../../yaml/ObjectDiff';
 import type {PodTemplate, Workload} from '../fields';
 import type {DialogProps} from '../props';
-import {Paused} from './dialogs';
+import {PAUSED} from './operations';
 import {patch} from './patch';
 import {loadRevisions} from './revisions';
 
@@ -29,7 +29,7 @@ export default function RollBack({kind, object, onClose}: DialogProps): JSX.Elem
 
   return <Confirm title={`Roll back ${kind.kind} ${name}?`} verb="Roll back" wide disabled={!chosen || spec?.paused}
     onConfirm={confirm} onClose={onClose}>
-    {spec?.paused && <Paused />}
+    {spec?.paused && <Notice tone="warn">{PAUSED}</Notice>}
     <Async of={loaded}>{revisions => revisions.length < 2
       ? <Notice tone="neutral">It has no earlier revision.</Notice>
       : <div class="action-list" role="radiogroup" aria-label="Revision">{revisions.map((revision, index) =>
