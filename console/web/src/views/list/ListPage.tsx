@@ -11,7 +11,7 @@ import {Card, Page} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
 import {useLiveTable} from './liveTable';
 import {apiVersionOf, pluralOf} from './names';
-import {RowTable} from './RowTable';
+import {ObjectTable} from './ObjectTable';
 import {SearchBox} from './SearchBox';
 import {matching} from './table';
 
@@ -20,7 +20,6 @@ export default function ListPage({kind}: {kind: Kind}): JSX.Element {
   const namespace = kind.namespaced ? chosen : '';
   const [search] = useParameter('search');
   const [labelSelector] = useParameter('labels');
-  const [order, setOrder] = useParameter('sort');
   const [wide, setWide] = useParameter('wide');
   const live = useLiveTable(kind, {namespace, labelSelector});
   const {columns = [], rows, complete} = live.data ?? {};
@@ -47,12 +46,11 @@ export default function ListPage({kind}: {kind: Kind}): JSX.Element {
       The label selector is not valid. Write it like <code>app=web,tier in (front,back),!canary</code>.
     </p>}
     <Async of={live}>{table => <Card flush>
-      {matches > 0 && <RowTable of={kind} label={title} table={table} search={search} wide={!!wide}
-        showsNamespace={kind.namespaced && !namespace} onOrder={setOrder}
-        order={order || (columns[0]?.name === 'Last Seen' ? 'Last Seen' : '')} />}
-      {matches === 0 && (search || labelSelector
-        ? <Empty title={`No ${title} match`}><a href={here({search: '', labels: ''})}>Clear the search</a></Empty>
-        : <Empty title={`No ${title}`}>{namespace && `The namespace ${namespace} has none.`}</Empty>)}
+      <ObjectTable kind={kind} table={table} scope={{namespace, labelSelector}} search={search} wide={!!wide}>
+        {search || labelSelector
+          ? <Empty title={`No ${title} match`}><a href={here({search: '', labels: ''})}>Clear the search</a></Empty>
+          : <Empty title={`No ${title}`}>{namespace && `The namespace ${namespace} has none.`}</Empty>}
+      </ObjectTable>
     </Card>}</Async>
   </Page>;
 }

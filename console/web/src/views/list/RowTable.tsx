@@ -1,36 +1,43 @@
 import './list.css';
 import type {JSX} from 'preact';
 import {useLayoutEffect, useMemo, useRef, useState} from 'preact/hooks';
-import type {Resource} from '../../api/types';
+import type {Kind} from '../../api/types';
 import {objectLink} from '../../app/links';
 import {useNamespace} from '../../app/location';
 import {Icon} from '../../ui/Icon';
+import {toneOfFinding, type Finding} from '../findings/findings';
 import {Cell} from './Cell';
-import {shownColumns, sorted, widthsOf, type ShownColumn} from './columns';
-import {matching, type Row, type Table} from './table';
+import {partOf, type ShownColumn} from './columns';
+import {pluralOf} from './names';
+import type {RowSelection} from './selection';
+import type {Row} from './table';
 import {useVisibleRows} from './visibleRows';
 
-interface Props {
-  of: Resource;
-  label: string;
-  table: Table;
-  search?: string;
-  wide?: boolean;
-  showsNamespace?: boolean;
+interface Ordered {
   /** The name of a column, with "-" before it for descending order. */
   order: string;
   onOrder: (order: string) => void;
 }
 
-/** A sortable table that renders only the rows in view. The arrow keys move between its rows. */
-export function RowTable({of, label, table, search = '', wide, showsNamespace, order, onOrder}: Props): JSX.Element {
-  const columns = useMemo(
-    () => shownColumns(table.columns, {wide, namespace: showsNamespace}), [table.columns, wide, showsNamespace]);
-  const widths = useMemo(() => widthsOf(columns, table.rows), [columns, table.rows]);
-  const all = useMemo(() => sorted(table.rows, columns, order), [table.rows, columns, order]);
-  const rows = useMemo(() => matching(all, search), [all, search]);
+interface Props extends Ordered {
+  kind: Kind;
+  columns: ShownColumn[];
+  /** In characters. */
+  widths: number[];
+  rows: Row[];
+  /** A new search scrolls to the top. */
+  search: string;
+  /** By the key of the row. */
+  findings: Map<string, Finding>;
+  selection?: RowSelection;
+  onMenu?: (row: Row, anchor: HTMLElement) => void;
+}
+
+/** A table that renders only the rows in view. The arrow keys move between its rows. */
+export function RowTable(props: Props): JSX.Element {
+  const {kind, columns, widths, rows, search, order, findings, selection, onMenu} = props;
   const scroller = useRef<HTMLDivElement>(null);
-  const {first, end, height, reveal} = useVisibleRows(scroller, rows.length);
+  const {first, end, above, below, page, reveal} = useVisibleRows(scroller, rows);
   const [focused, setFocused] = useState<{index: number}>();
   const namespace = useNamespace();
   useLayoutEffect(() => reveal(0), [search, order]);
@@ -39,9 +46,8 @@ export function RowTable({of, label, table, search = '', wide, showsNamespace, o
 
   function move(event: KeyboardEvent): void {
     const from = Number((event.target as Element).closest('tr')?.dataset['index'] ?? -1);
-    const page = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / height) - 1);
     const steps: Record<string, number> = {
-      ArrowDown: 1, j: 1, ArrowUp: -1, k: -1, PageDown: page, PageUp: -page, End: Infinity, Home: -Infinity,
+      ArrowDown: 1, j: 1, ArrowUp: -1, k: -1, PageDown: page(), PageUp: -page(), End: Infinity, Home: -Infinity,
     };
     const step = steps[event.key];
     if (step && !(event.altKey || event.ctrlKey || event.metaKey)) {
@@ -52,20 +58,26 @@ export function RowTable({of, label, table, search = '', wide, showsNamespace, o
     }
   }
 
+  const least = [...widths.map(cssWidth), ...[selection, onMenu].filter(Boolean).map(() => 'var(--control)')];
   return <div class="row-table" ref={scroller} onKeyDown={move}>
-    <div style={{paddingBottom: `${(rows.length - end) * height}px`}}>
-      <table aria-label={label} aria-rowcount={rows.length + 1}
-        style={{minWidth: `calc(${widths.map(cssWidth).join(' + ')})`}}>
-        <thead><tr aria-rowindex={1} style={{height: `${height}px`}}>{columns.map((column, index) =>
-          <Heading key={index} column={column} width={widths[index] ?? 0} order={order} onOrder={onOrder} />)}
-        </tr></thead>
+    <div style={{paddingBottom: `${below}px`}}>
+      <table aria-label={pluralOf(kind)} aria-rowcount={rows.length + 1}
+        style={{'--least': `calc(${least.join(' + ')})`}}>
+        <Head {...props} />
         <tbody>
-          {first > 0 && <tr aria-hidden="true" style={{height: `${first * height}px`}} />}
+          {first > 0 && <tr aria-hidden="true" style={{height: `${above}px`}} />}
           {rows.slice(first, end).map((row, index) =>
-            <tr key={row.key} data-index={first + index} aria-rowindex={first + index + 2}
-              style={{height: `${height}px`}}>
-              <Cells row={row} columns={columns}
-                href={objectLink(of, row.metadata.namespace ?? namespace, row.metadata.name)} />
+            <tr key={row.key} data-index={first + index} aria-rowindex={first + index + 2}>
+              {selection && <td class="row-choice"><label>
+                <input type="checkbox" aria-label={`Select ${row.metadata.name}`} checked={selection.has(row)}
+                  onChange={() => selection.has(row) ? selection.drop([row]) : selection.add([row])} />
+              </label></td>}
+              <Cells row={row} columns={columns} finding={findings.get(row.key)}
+                href={objectLink(kind, row.metadata.namespace ?? namespace, row.metadata.name)} />
+              {onMenu && <td class="row-actions">
+                <button class="quiet" aria-label={`Actions for ${row.metadata.name}`} aria-haspopup="menu"
+                  onClick={event => onMenu(row, event.currentTarget)}><Icon name="more" /></button>
+              </td>}
             </tr>)}
         </tbody>
       </table>
@@ -74,26 +86,47 @@ export function RowTable({of, label, table, search = '', wide, showsNamespace, o
 }
 
 function cssWidth(characters: number): string {
-  return `calc(${characters}ch + 2rem)`;
+  return `calc(${characters}ch + 1.75rem)`;
 }
 
-function Heading(props: Pick<Props, 'order' | 'onOrder'> & {column: ShownColumn; width: number}): JSX.Element {
-  const {column: {name, description}, width, order, onOrder} = props;
+function Head({columns, widths, rows, order, onOrder, selection, onMenu}: Props): JSX.Element {
+  // It takes the space that the other columns leave.
+  const flexible = columns.find(({name}) => name === 'Message') ?? columns.find(({isLink}) => isLink);
+  const isAll = selection?.rows.length === rows.length;
+  return <thead><tr aria-rowindex={1}>
+    {selection && <th class="row-choice"><label>
+      <input type="checkbox" aria-label="Select all" checked={isAll} indeterminate={!isAll && selection.rows.length > 0}
+        onChange={() => isAll ? selection.clear() : selection.add(rows)} />
+    </label></th>}
+    {columns.map((column, index) => <Heading key={index} column={column} order={order} onOrder={onOrder}
+      width={column === flexible ? 'auto' : cssWidth(widths[index] ?? 0)} />)}
+    {onMenu && <th class="row-actions" aria-label="Actions" />}
+  </tr></thead>;
+}
+
+function Heading({column, width, order, onOrder}: Ordered & {column: ShownColumn; width: string}): JSX.Element {
+  const {name, description, amountOf} = column;
   const direction = order === name ? 'ascending' : order === `-${name}` ? 'descending' : undefined;
-  // A message takes the space that the other columns leave.
-  return <th scope="col" aria-sort={direction} style={{width: name === 'Message' ? 'auto' : cssWidth(width)}}>
-    <button title={description || undefined} onClick={() => onOrder(order === name ? `-${name}` : name)}>
+  const descends = direction ? direction === 'ascending' : !!amountOf;
+  return <th scope="col" aria-sort={direction} style={{'--width': width}}>
+    <button title={description || undefined} onClick={() => onOrder(descends ? `-${name}` : name)}>
       {name}{direction && <Icon name="down" size={12} />}
     </button>
   </th>;
 }
 
-function Cells({row, columns, href}: {row: Row; columns: ShownColumn[]; href: string}): JSX.Element {
+function Cells(props: {row: Row; columns: ShownColumn[]; href: string; finding?: Finding}): JSX.Element {
+  const {row, columns, href, finding} = props;
   // Scrolling renders only the rows that come into view.
   return useMemo(() => <>{columns.map((column, index) => {
     const text = column.textOf(row);
-    return <td key={index} title={text.length > 30 ? text : undefined}>{column.isLink
-      ? <a class="object" href={href}>{text || row.metadata.name}</a>
-      : <Cell column={column} text={text} row={row} />}</td>;
-  })}</>, [row, columns, href]);
+    const part = partOf(column, text, row);
+    const title = text.length > 30 && part !== 'message' ? text : undefined;
+    return <td key={index} data-part={part} data-label={column.name} title={title}>{column.isLink ? <>
+      <div class="row-name"><a class="object" href={href}>{text || row.metadata.name}</a></div>
+      {finding && <p class={`row-cause ${toneOfFinding(finding)}`} title={finding.remedy}>
+        <Icon name={toneOfFinding(finding)} size={14} /> {finding.cause}
+      </p>}
+    </> : column.render?.(row) || <Cell column={column} text={text} row={row} />}</td>;
+  })}</>, [row, columns, href, finding]);
 }

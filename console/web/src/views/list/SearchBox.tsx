@@ -10,7 +10,7 @@ export function SearchBox({placeholder}: {placeholder: string}): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     const focus = (event: KeyboardEvent): void => {
-      const isTyping = (event.target as Element).closest('input:not([type=checkbox]), textarea, select');
+      const isTyping = (event.target as Element).closest('input:not([type=checkbox]), textarea, select, dialog');
       if (event.key === '/' && !isTyping && !(event.ctrlKey || event.metaKey)) {
         event.preventDefault();
         input.current?.focus();

@@ -1,20 +1,37 @@
+import type {ComponentChildren} from 'preact';
 import {quantity} from '../../api/quantity';
 import type {Column, Row} from './table';
 import {isAge, parseDuration, timeOf} from './times';
+import {isReadiness, toneOfCell} from './tones';
 
-/** A column as it is shown: one of the server's, or the namespace. */
+/** A column as it is shown: one of the server's, the namespace, or an added one. */
 export interface ShownColumn extends Column {
   textOf: (row: Row) => string;
   /** Its cells link to the row's object. */
   isLink?: boolean;
+  /** In characters, for values that change all the time. */
+  width?: number;
+  /** The number to sort by, the greatest first. */
+  amountOf?: (row: Row) => number;
+  /** What it returns is shown in place of the text. */
+  render?: (row: Row) => ComponentChildren;
 }
 
+export interface AddedColumn extends ShownColumn {
+  /** The name of the column that follows it. */
+  before: string;
+}
+
+const WRAPPED_WIDTHS = new Map([['Name', 32], ['Message', 30], ['Object', 22], ['Namespace', 12]]);
 const NAMESPACE: ShownColumn = {name: 'Namespace', type: 'string', textOf: row => row.metadata.namespace ?? ''};
 
-export function shownColumns(columns: Column[], {wide = false, namespace = false}): ShownColumn[] {
+export function shownColumns(
+  columns: Column[], added: AddedColumn[], {wide = false, namespace = false},
+): ShownColumn[] {
   const shown: ShownColumn[] = columns
     .map((column, index) => ({...column, textOf: (row: Row) => row.cells[index] ?? ''}))
-    .filter(column => wide || !column.priority);
+    .filter(column => wide || !column.priority)
+    .flatMap(column => [...added.filter(({before}) => before === column.name), column]);
   // The names of events are in the wide table only.
   const link = shown.find(({name}) => name === 'Name') ?? shown.find(({name}) => name === 'Reason') ?? shown[0];
   if (link) {
@@ -25,17 +42,35 @@ export function shownColumns(columns: Column[], {wide = false, namespace = false
 
 /** The width of each column in characters. It depends on all rows, so that it does not change while scrolling. */
 export function widthsOf(columns: ShownColumn[], rows: Row[]): number[] {
+  // Beside a message, the other cells wrap to leave it room.
+  const hasMessage = columns.some(({name}) => name === 'Message');
   return columns.map(column => {
-    const longest = isAge(column) ? 5 : rows.reduce((most, row) => Math.max(most, column.textOf(row).length), 0);
-    return Math.max(column.name.length, Math.min(column.isLink ? 56 : 32, longest));
+    const longest = column.width
+      ?? (isAge(column) ? 5 : rows.reduce((most, row) => Math.max(most, column.textOf(row).length), 0));
+    const limit = hasMessage ? WRAPPED_WIDTHS.get(column.name) ?? 16 : column.isLink ? 56 : 32;
+    return Math.max(column.name.length, Math.min(limit, longest));
   });
+}
+
+/** What a cell is to its row. The style sheet arranges the cells by it on a phone. */
+export function partOf(column: ShownColumn, text: string, row: Row): string {
+  if (column.isLink) {
+    return 'name';
+  }
+  if (['', '<none>', '<unset>'].includes(text)) {
+    return 'empty';
+  }
+  if (toneOfCell(column, text, row)) {
+    return isReadiness(column) ? 'readiness' : 'status';
+  }
+  return column.name === 'Message' ? 'message' : column.name === 'Object' ? 'subject' : 'detail';
 }
 
 /** `order` is the name of a column, with "-" before it for descending order. Ties are ordered by name. */
 export function sorted(rows: Row[], columns: ShownColumn[], order: string): Row[] {
   const column = columns.find(({name}) => name === order.replace(/^-/, ''));
   const sign = order.startsWith('-') ? -1 : 1;
-  return rows.map(row => ({row, value: column ? sortValue(column, row) : 0}))
+  return rows.map(row => ({row, value: column ? column.amountOf?.(row) ?? sortValue(column, row) : 0}))
     .sort((a, b) => sign * compare(a.value, b.value) || compare(a.row.key, b.row.key)).map(({row}) => row);
 }
 

@@ -18,6 +18,10 @@ export function toneOfState(state: string): Tone {
   return STATES.find(([pattern]) => pattern.test(state))?.[1] ?? 'neutral';
 }
 
+export function isReadiness({name}: Column): boolean {
+  return READY_COLUMNS.has(name.toLowerCase());
+}
+
 /** The tone of a cell that is shown as a badge; undefined for any other. */
 export function toneOfCell(column: Column, text: string, {cells, desired}: Row): Tone | undefined {
   const name = column.name.toLowerCase();
@@ -27,7 +31,7 @@ export function toneOfCell(column: Column, text: string, {cells, desired}: Row):
   if (STATE_COLUMNS.has(name) || (name === 'type' && (text === 'Warning' || text === 'Normal'))) {
     return toneOfState(text);
   }
-  if (!READY_COLUMNS.has(name)) {
+  if (!isReadiness(column)) {
     return undefined;
   }
   const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(name === 'ready' && desired ? `${text}/${desired}` : text) ?? [];

@@ -1,0 +1,65 @@
+import type {ComponentChildren, JSX} from 'preact';
+import {useMemo, useState} from 'preact/hooks';
+import {useAllowed} from '../../api/access';
+import type {Selection} from '../../api/live';
+import type {Kind} from '../../api/types';
+import {useParameter} from '../../app/location';
+import {useDiagnosis, type Finding} from '../findings/findings';
+import {operationsFor} from '../object/actions/operations';
+import {useAddedColumns} from './addedColumns';
+import {shownColumns, sorted, widthsOf} from './columns';
+import {RowMenu} from './RowMenu';
+import {RowTable} from './RowTable';
+import {useSelection} from './selection';
+import {SelectionBar} from './SelectionBar';
+import {matching, type Row, type Table} from './table';
+
+interface Props {
+  kind: Kind;
+  table: Table;
+  /** What the table was requested with. */
+  scope: Selection;
+  search?: string;
+  wide?: boolean;
+  /** Shown when there are no rows. The dialog that has deleted the last ones stays open. */
+  children: ComponentChildren;
+}
+
+const DIAGNOSIS_PERIOD = 10_000;
+
+/** The server's table with usage, findings, and actions on a row or a selection. */
+export function ObjectTable({kind, table, scope, search = '', wide, children}: Props): JSX.Element {
+  const {namespace = ''} = scope;
+  const isEvents = table.columns[0]?.name === 'Last Seen';
+  const [chosenOrder, setOrder] = useParameter('sort');
+  const order = chosenOrder || (isEvents ? 'Last Seen' : '');
+  const added = useAddedColumns(kind, scope);
+  const columns = useMemo(() => shownColumns(table.columns, added, {wide, namespace: kind.namespaced && !namespace}),
+    [table.columns, added, wide, namespace]);
+  const widths = useMemo(() => widthsOf(columns, table.rows), [columns, table.rows]);
+  const all = useMemo(() => sorted(table.rows, columns, order), [table.rows, columns, order]);
+  const rows = useMemo(() => matching(all, search), [all, search]);
+  const diagnosis = useDiagnosis(namespace, undefined, DIAGNOSIS_PERIOD).data;
+  const findings = useMemo(() => byRow(kind, diagnosis?.findings ?? []), [diagnosis]);
+  const operations = useAllowed(isEvents ? [] : operationsFor(kind), each => each.needs(kind, namespace)) ?? [];
+  const selection = useSelection(rows);
+  const [menu, setMenu] = useState<{row: Row; anchor: HTMLElement}>();
+  const toggleMenu = (row: Row, anchor: HTMLElement): void =>
+    setMenu(menu?.anchor === anchor ? undefined : {row, anchor});
+
+  return <>
+    <SelectionBar kind={kind} operations={operations} selection={selection} />
+    {rows.length === 0 ? children : <RowTable kind={kind} columns={columns} widths={widths} rows={rows} search={search}
+      order={order} onOrder={setOrder} findings={findings} selection={operations.length > 0 ? selection : undefined}
+      onMenu={isEvents ? undefined : toggleMenu} />}
+    {menu && <RowMenu key={menu.row.key} kind={kind} {...menu} onClose={() => setMenu(undefined)} />}
+  </>;
+}
+
+/** The first, and so the gravest, finding of each row. A pod has that of its workload, but not that of a Service. */
+function byRow({group, resource}: Kind, findings: Finding[]): Map<string, Finding> {
+  return new Map(findings.toReversed().flatMap(finding =>
+    [finding.object, ...resource === 'pods' && finding.object.resource !== 'services' ? finding.related : []]
+      .filter(each => each.group === group && each.resource === resource)
+      .map(({namespace = '', name}) => [`${namespace}/${name}`, finding] as const)));
+}

@@ -1,0 +1,58 @@
+// The columns that the console adds to those of the server.
+import {useMemo} from 'preact/hooks';
+import {request} from '../../api/http';
+import type {Selection} from '../../api/live';
+import {useLoad} from '../../api/load';
+import {apiPath, withQuery} from '../../api/paths';
+import {quantity} from '../../api/quantity';
+import type {Kind} from '../../api/types';
+import {useMetrics, type Usage} from '../../api/usage';
+import {bytes, cores} from '../../ui/format';
+import {Meter} from '../../ui/Meter';
+import {idOf, type Amounts, type Node} from '../object/fields';
+import {useLocalClaims, type LocalClaim} from '../overview/volumes';
+import type {AddedColumn} from './columns';
+import type {Row} from './table';
+
+type Capacities = Map<string, Amounts | undefined>;
+
+const MEASURES = [
+  {name: 'CPU', field: 'cpu', format: cores, description: 'Current use. 1000m is one CPU.'},
+  {name: 'Memory', field: 'memory', format: bytes, description: 'Current working set.'},
+] as const;
+
+export function useAddedColumns(kind: Kind, scope: Selection): AddedColumn[] {
+  const id = idOf(kind);
+  const usage = useMetrics(id === 'pods' || id === 'nodes' ? id : undefined, scope);
+  const hasBars = id === 'nodes' && !!usage;
+  const capacities = useLoad(async signal => hasBars ? await loadCapacities(kind, signal) : undefined,
+    [hasBars && usage.size]).data;
+  const claims = useLocalClaims(id === 'persistentvolumeclaims').data;
+  return useMemo(() => usage ? usageColumns(usage, hasBars ? capacities ?? new Map() : undefined)
+    : claims?.length ? [backupColumn(claims)] : [], [usage, capacities, claims]);
+}
+
+async function loadCapacities(nodes: Kind, signal: AbortSignal): Promise<Capacities> {
+  const {items} = await request<{items: Node[] | null}>(withQuery(apiPath(nodes), {resourceVersion: 0}), {signal});
+  return new Map(items?.map(({metadata, status}) => [metadata.name, status?.capacity]));
+}
+
+function usageColumns(usage: Map<string, Usage>, capacities?: Capacities): AddedColumn[] {
+  return MEASURES.map(({name, field, format, description}) => {
+    const amountOf = (row: Row): number => usage.get(row.key)?.[field] ?? -1;
+    const textOf = (row: Row): string => usage.has(row.key) ? format(amountOf(row)) : '<none>';
+    return {
+      name, description, type: 'string', before: 'Age', width: capacities ? 15 : 8, amountOf, textOf,
+      render: row => capacities && usage.has(row.key) && <Meter label={name} value={amountOf(row)}
+        max={quantity(capacities.get(row.metadata.name)?.[field])}>{textOf(row)}</Meter>,
+    };
+  });
+}
+
+function backupColumn(claims: LocalClaim[]): AddedColumn {
+  const times = new Map(claims.map(({namespace, name, lastBackup}) => [`${namespace}/${name}`, lastBackup || 'Never']));
+  return {
+    name: 'Last Backup', description: 'Age of the last backup of a local volume.', type: 'date', before: 'Volume',
+    textOf: row => times.get(row.key) ?? '<none>',
+  };
+}
