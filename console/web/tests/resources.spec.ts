@@ -116,7 +116,8 @@ test('a workload is scaled, rolled back, restarted and deleted', async ({page, n
     expect(await annotations(kind)).toBe('{"version":"1"}');
   }
   await page.getByRole('region', {name: 'Owners and children'}).locator('a[href*="/pods/"]').last().click();
-  await expect(page.getByRole('status').filter({hasText: 'This pod is pending'})).toContainText('available');
+  await expect(page.getByRole('region', {name: 'Conditions'})).toContainText(/PodScheduled.*available/);
+  await expect(page.getByRole('region', {name: 'Diagnosis'})).toContainText('absent=true');
   await expect(page.getByRole('region', {name: 'Events'})).toContainText('FailedScheduling');
   await expect(page.getByRole('region', {name: 'Containers'})).toContainText(MARKUP);
   await page.getByRole('link', {name: 'web', exact: true}).click();

@@ -3,6 +3,41 @@ import type {Condition, Kind, KubeObject, Metadata} from '../../api/types';
 
 export type Amounts = Record<string, string>;
 
+export interface Resources {
+  requests?: Amounts;
+  limits?: Amounts;
+}
+
+/** An object in the same namespace. */
+export interface Reference {
+  name: string;
+  key?: string;
+  optional?: boolean;
+}
+
+export interface Variable {
+  name: string;
+  value?: string;
+  valueFrom?: {
+    configMapKeyRef?: Reference;
+    secretKeyRef?: Reference;
+    fieldRef?: {fieldPath: string};
+    resourceFieldRef?: {resource: string; containerName?: string};
+    fileKeyRef?: {volumeName: string; path: string; key: string};
+  };
+}
+
+export interface Probe {
+  exec?: {command?: string[]};
+  httpGet?: {scheme?: string; host?: string; port: number | string; path?: string};
+  tcpSocket?: {host?: string; port: number | string};
+  grpc?: {port: number; service?: string | null};
+  initialDelaySeconds?: number;
+  periodSeconds?: number;
+  timeoutSeconds?: number;
+  failureThreshold?: number;
+}
+
 export interface Container {
   name: string;
   image?: string;
@@ -10,8 +45,15 @@ export interface Container {
   args?: string[];
   restartPolicy?: string;
   ports?: {containerPort: number; protocol?: string; name?: string}[];
-  resources?: {requests?: Amounts; limits?: Amounts};
-  volumeMounts?: {name: string; mountPath: string; readOnly?: boolean}[];
+  workingDir?: string;
+  resources?: Resources;
+  env?: Variable[];
+  envFrom?: {prefix?: string; configMapRef?: Reference; secretRef?: Reference}[];
+  startupProbe?: Probe;
+  readinessProbe?: Probe;
+  livenessProbe?: Probe;
+  volumeMounts?: {name: string; mountPath: string; readOnly?: boolean; subPath?: string; subPathExpr?: string}[];
+  volumeDevices?: {name: string; devicePath: string}[];
 }
 
 export interface ContainerState {
@@ -34,6 +76,11 @@ export interface Volume {
   configMap?: {name: string};
   secret?: {secretName: string};
   persistentVolumeClaim?: {claimName: string};
+  ephemeral?: object;
+  hostPath?: {path: string};
+  projected?: {sources?: {configMap?: Reference; secret?: Reference}[] | null};
+  csi?: {nodePublishSecretRef?: Reference};
+  azureFile?: {secretName: string};
 }
 
 export interface PodSpec {
@@ -42,6 +89,9 @@ export interface PodSpec {
   ephemeralContainers?: Container[];
   volumes?: Volume[];
   overhead?: Amounts;
+  resources?: Resources;
+  imagePullSecrets?: Reference[];
+  tolerations?: {key?: string; operator?: string; value?: string; effect?: string; tolerationSeconds?: number}[];
   nodeName?: string;
   nodeSelector?: Record<string, string>;
   serviceAccountName?: string;
@@ -75,6 +125,7 @@ export interface Workload extends KubeObject {
     paused?: boolean;
     template?: PodTemplate;
     jobTemplate?: {spec?: {template?: PodTemplate}};
+    volumeClaimTemplates?: KubeObject[];
     strategy?: {type?: string};
     updateStrategy?: {type?: string};
   };
@@ -82,7 +133,7 @@ export interface Workload extends KubeObject {
 
 export interface Node extends KubeObject {
   spec?: {unschedulable?: boolean; podCIDRs?: string[]; taints?: {key: string; value?: string; effect: string}[]};
-  status?: {capacity?: Amounts; allocatable?: Amounts; conditions?: Condition[]};
+  status?: {capacity?: Amounts; allocatable?: Amounts; conditions?: Condition[]; nodeInfo?: {kubeletVersion?: string}};
 }
 
 export interface Service extends KubeObject {
@@ -92,9 +143,45 @@ export interface Service extends KubeObject {
   };
 }
 
+export interface Claim extends KubeObject {
+  spec?: {volumeName?: string; storageClassName?: string; resources?: Resources};
+  status?: {phase?: string};
+}
+
+export interface PersistentVolume extends KubeObject {
+  spec?: {
+    claimRef?: {namespace: string; name: string};
+    capacity?: Amounts;
+    storageClassName?: string;
+    persistentVolumeReclaimPolicy?: string;
+    nodeAffinity?: {required?: {nodeSelectorTerms?: {matchExpressions?: Requirement[]}[]}};
+    local?: {path: string};
+    hostPath?: {path: string};
+    nfs?: {server: string; path: string};
+    csi?: {driver: string; volumeHandle: string};
+  };
+  status?: {phase?: string};
+}
+
+export interface Requirement {
+  key: string;
+  operator: string;
+  values?: string[];
+}
+
+export interface Selector {
+  matchLabels?: Record<string, string>;
+  matchExpressions?: Requirement[];
+}
+
 /** The name that kubectl accepts, such as "pods" or "deployments.apps". */
 export function idOf({group, resource}: Kind): string {
   return group ? `${resource}.${group}` : resource;
+}
+
+/** The template of a workload, also of a CronJob. */
+export function templateOf({spec}: Workload): PodTemplate | undefined {
+  return (spec?.jobTemplate?.spec ?? spec)?.template;
 }
 
 export function hasFinished({status}: Pod): boolean {

@@ -19,7 +19,7 @@ export function Conditions({object}: ObjectTabProps): JSX.Element | null {
       <thead><tr><th>Type</th><th>Status</th><th>Since</th><th>Reason</th><th>Message</th></tr></thead>
       <tbody>{conditions.map((condition, index) => <tr key={index}>
         <td>{condition.type}</td>
-        <td><Badge tone={toneOf(condition)}>{String(condition.status)}</Badge></td>
+        <td class="status"><Badge tone={toneOf(condition)}>{String(condition.status)}</Badge></td>
         <td><Age time={textOf(condition.lastTransitionTime)} /></td>
         <td>{textOf(condition.reason)}</td>
         <td class="message">{textOf(condition.message)}</td>

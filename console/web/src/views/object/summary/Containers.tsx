@@ -1,16 +1,29 @@
 import type {JSX} from 'preact';
+import {useMetrics, type Usage} from '../../../api/usage';
 import {Age} from '../../../ui/Age';
 import {Badge, Card, Facts} from '../../../ui/layout';
 import {toneOfState} from '../../list/tones';
-import {idOf, pairs, type Container, type ContainerState, type ContainerStatus, type Pod, type Workload} from '../fields';
+import {idOf, pairs, templateOf, type Container, type ContainerState, type ContainerStatus, type Pod, type Workload} from '../fields';
 import type {ObjectTabProps} from '../props';
+import {Command, environment, mounts, probe} from './containerSettings';
 import {LongText} from './LongText';
+import {Used} from './Usage';
+import {amountOf} from './amounts';
+
+interface Props {
+  container: Container;
+  role: string;
+  status?: ContainerStatus;
+  usage?: Usage;
+  owner: ObjectTabProps;
+}
 
 /** The containers of a pod, or of a workload's template. */
-export function Containers({kind, object}: ObjectTabProps): JSX.Element {
-  const workload = (object as Workload).spec;
-  const pod: Pick<Pod, 'spec' | 'status'> | undefined =
-    idOf(kind) === 'pods' ? object as Pod : (workload?.jobTemplate?.spec ?? workload)?.template;
+export function Containers(props: ObjectTabProps): JSX.Element {
+  const {kind, object} = props;
+  const isPod = idOf(kind) === 'pods';
+  const pod: Pick<Pod, 'spec' | 'status'> | undefined = isPod ? object as Pod : templateOf(object as Workload);
+  const [usage] = useMetrics(pod?.status?.phase === 'Running' ? 'pods' : undefined, object.metadata)?.values() ?? [];
   const {spec, status} = pod ?? {};
   const groups: [string, Container[] | undefined, ContainerStatus[] | undefined][] = [
     ['init', spec?.initContainers, status?.initContainerStatuses],
@@ -19,16 +32,19 @@ export function Containers({kind, object}: ObjectTabProps): JSX.Element {
   ];
   return <Card title="Containers">
     <div class="columns">{groups.flatMap(([role, containers = [], statuses]) => containers.map(container =>
-      <OneContainer key={container.name} container={container}
+      <OneContainer key={container.name} container={container} owner={props}
+        usage={usage?.containers.find(({name}) => name === container.name)}
         role={role === 'init' && container.restartPolicy === 'Always' ? 'sidecar' : role}
         status={statuses?.find(({name}) => name === container.name)} />))}
     </div>
   </Card>;
 }
 
-function OneContainer(props: {container: Container; role: string; status?: ContainerStatus}): JSX.Element {
-  const {container: {name, image, command = [], args = [], ports, resources, volumeMounts}, role, status} = props;
-  const words = [...command, ...args].map(word => /^[\w=:,./-]+$/.test(word) ? word : JSON.stringify(word));
+function OneContainer({container, role, status, usage, owner}: Props): JSX.Element {
+  const {name, image, command, args, workingDir, ports, resources} = container;
+  const used = (resource: keyof Usage): JSX.Element | undefined => usage && status?.state?.running &&
+    <Used resource={resource} value={usage[resource]} request={amountOf(container, 'requests', resource)}
+      limit={amountOf(container, 'limits', resource)} />;
   return <div class="container">
     <div class="row">
       <h3>{name}</h3>
@@ -37,18 +53,25 @@ function OneContainer(props: {container: Container; role: string; status?: Conta
     </div>
     <Facts entries={[
       ['Image', image && <span class="mono">{image}</span>],
-      ['Command', words.length > 0 && <div class="mono"><LongText text={words.join(' ')} /></div>],
+      ['Command', !!command?.length && <Command words={command} />],
+      ['Arguments', !!args?.length && <Command words={args} />],
+      ['Directory', workingDir && <code>{workingDir}</code>],
+      ['Waiting', status?.state?.waiting?.message],
       ['Started', status?.state?.running && <Age time={status.state.running.startedAt} suffix=" ago" />],
       ['Exited', exit(status?.state)],
       ['Restarts', status?.restartCount],
       ['Last exit', exit(status?.lastState)],
       ['Ports', ports?.map(port =>
         `${port.containerPort}/${port.protocol ?? 'TCP'}${port.name ? ` (${port.name})` : ''}`).join(', ')],
+      ['CPU', used('cpu')],
+      ['Memory', used('memory')],
       ['Requests', pairs(resources?.requests).join(', ')],
       ['Limits', pairs(resources?.limits).join(', ')],
-      ['Mounts', volumeMounts?.map(mount => <div key={mount.mountPath}>
-        {mount.mountPath} <span class="muted">from {mount.name}{mount.readOnly && ', read-only'}</span>
-      </div>)],
+      ['Environment', environment(container, owner.object.metadata.namespace)],
+      ['Startup probe', probe(container.startupProbe)],
+      ['Readiness probe', probe(container.readinessProbe)],
+      ['Liveness probe', probe(container.livenessProbe)],
+      ['Mounts', mounts(container, owner)],
     ]} />
   </div>;
 }

@@ -1,23 +1,35 @@
 import type {ComponentChildren, JSX} from 'preact';
 import {core} from '../../../api/paths';
-import type {KubeObject} from '../../../api/types';
-import {listLink, objectLink} from '../../../app/links';
+import {listLink} from '../../../app/links';
 import {Age} from '../../../ui/Age';
 import {Card, Facts} from '../../../ui/layout';
 import {Cell} from '../../list/Cell';
-import {idOf, pairs, type Node, type Pod, type Volume, type Workload} from '../fields';
+import {idOf, pairs, type Node, type Pod, type Workload} from '../fields';
 import type {ObjectTabProps} from '../props';
 import {useServerRow} from '../serverRow';
+import {VolumeSource} from './containerSettings';
+import {Link} from './Link';
 
 type Fact = [string, ComponentChildren];
 
 /** Columns that the page shows elsewhere. */
 const REPEATED = new Set(['Name', 'Age', 'Created At', 'Containers', 'Images']);
+const REPEATED_BY_KIND: Record<string, string[]> = {
+  'cronjobs.batch': ['Schedule', 'Timezone', 'Suspend', 'Last Schedule'],
+  'persistentvolumeclaims': ['Volume', 'StorageClass'],
+  'persistentvolumes': ['Claim', 'StorageClass', 'Reclaim Policy'],
+  'storageclasses.storage.k8s.io': ['ReclaimPolicy', 'VolumeBindingMode', 'AllowVolumeExpansion'],
+  'rolebindings.rbac.authorization.k8s.io': ['Role', 'Users', 'Groups', 'ServiceAccounts'],
+  'clusterrolebindings.rbac.authorization.k8s.io': ['Role', 'Users', 'Groups', 'ServiceAccounts'],
+  'resourcequotas': ['Request', 'Limit'],
+  'poddisruptionbudgets.policy': ['Min Available', 'Max Unavailable', 'Allowed Disruptions'],
+  'horizontalpodautoscalers.autoscaling': ['Reference', 'Targets', 'MinPods', 'MaxPods', 'Replicas'],
+};
 
-const FURTHER: Record<string, (object: KubeObject) => Fact[]> = {
+const FURTHER: Record<string, (props: ObjectTabProps) => Fact[]> = {
   'pods': podFacts,
   'nodes': nodeFacts,
-  'namespaces': ({metadata: {name}}) => [['Contents', <a href={listLink(core('pods'), name)}>Pods</a>]],
+  'namespaces': ({object}) => [['Contents', <a href={listLink(core('pods'), object.metadata.name)}>Pods</a>]],
   'deployments.apps': workloadFacts,
   'statefulsets.apps': workloadFacts,
   'daemonsets.apps': workloadFacts,
@@ -29,25 +41,29 @@ export function Details({kind, object}: ObjectTabProps): JSX.Element {
   const {creationTimestamp, uid} = object.metadata;
   const cells = columns.map((column, index): Fact => {
     const text = row?.cells[index];
-    const isShown = row && text && text !== '<none>' && !REPEATED.has(column.name);
+    const isShown = row && text && text !== '<none>' && text !== '<unset>' && !REPEATED.has(column.name)
+      && !REPEATED_BY_KIND[idOf(kind)]?.includes(column.name);
     return [column.name, isShown && <Cell column={column} text={text} row={row} />];
   });
   return <Card title="Details">
     <Facts entries={[
       ...cells,
-      ...FURTHER[idOf(kind)]?.(object) ?? [],
+      ...FURTHER[idOf(kind)]?.({kind, object}) ?? [],
       ['Created', creationTimestamp && <Age time={creationTimestamp} suffix=" ago" />],
       ['UID', uid && <span class="mono muted">{uid}</span>],
     ]} />
   </Card>;
 }
 
-function podFacts(object: KubeObject): Fact[] {
-  const {metadata: {namespace, annotations}, spec = {}, status} = object as Pod;
+function podFacts(props: ObjectTabProps): Fact[] {
+  const {metadata: {namespace, annotations}, spec = {}, status} = props.object as Pod;
   const account = spec.serviceAccountName;
   const isEnforced = status?.conditions?.find(({type}) => type === 'keelson.dev/FencingEnforced')?.status === 'True';
   return [
-    ['Service account', account && <a href={objectLink(core('serviceaccounts'), namespace, account)}>{account}</a>],
+    ['Message', status?.message],
+    ['Service account', account && <Link kind="ServiceAccount" namespace={namespace} name={account} />],
+    ['Pull secrets', spec.imagePullSecrets?.map(({name}) =>
+      <div><Link kind="Secret" namespace={namespace} name={name} /></div>)],
     ['QoS class', status?.qosClass],
     ['Priority class', spec.priorityClassName],
     ['Restart policy', spec.restartPolicy],
@@ -55,22 +71,11 @@ function podFacts(object: KubeObject): Fact[] {
       && (isEnforced ? 'Enforced by its node' : 'Requested, but not enforced')],
     ['Node selector', pairs(spec.nodeSelector).join(', ')],
     ['Volumes', spec.volumes?.map(volume =>
-      <div key={volume.name}>{volume.name}: <VolumeSource volume={volume} namespace={namespace} /></div>)],
+      <div key={volume.name}>{volume.name}: <VolumeSource name={volume.name} owner={props} /></div>)],
   ];
 }
 
-function VolumeSource({volume, namespace}: {volume: Volume; namespace?: string}): JSX.Element {
-  const sources: [string, string, string | undefined][] = [
-    ['ConfigMap', 'configmaps', volume.configMap?.name],
-    ['Secret', 'secrets', volume.secret?.secretName],
-    ['claim', 'persistentvolumeclaims', volume.persistentVolumeClaim?.claimName],
-  ];
-  const [label, resource = '', name] = sources.find(source => source[2]) ?? [];
-  return name ? <a href={objectLink(core(resource), namespace, name)}>{label} {name}</a>
-    : <span class="muted">{Object.keys(volume).find(key => key !== 'name')}</span>;
-}
-
-function nodeFacts(object: KubeObject): Fact[] {
+function nodeFacts({object}: ObjectTabProps): Fact[] {
   const {spec} = object as Node;
   return [
     ['Pod addresses', spec?.podCIDRs?.join(', ')],
@@ -78,7 +83,7 @@ function nodeFacts(object: KubeObject): Fact[] {
   ];
 }
 
-function workloadFacts(object: KubeObject): Fact[] {
+function workloadFacts({object}: ObjectTabProps): Fact[] {
   const {metadata, spec} = object as Workload;
   return [
     ['Strategy', (spec?.strategy ?? spec?.updateStrategy)?.type],

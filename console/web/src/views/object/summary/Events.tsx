@@ -36,7 +36,7 @@ export function Events({kind, object: {metadata: {name, namespace, uid}}}: Objec
         <thead><tr><th>Last seen</th><th>Reason</th><th>Message</th><th>Count</th><th>Source</th></tr></thead>
         <tbody>{events.toSorted(newestFirst).slice(0, SHOWN).map(event => <tr key={event.metadata.uid}>
           <td><Age time={lastSeen(event)} /></td>
-          <td><Badge tone={event.type === 'Warning' ? 'warn' : 'neutral'}>{event.reason}</Badge></td>
+          <td class="status"><Badge tone={event.type === 'Warning' ? 'warn' : 'neutral'}>{event.reason}</Badge></td>
           <td class="message">{event.message}</td>
           <td class="number">{event.series?.count ?? event.count ?? 1}×</td>
           <td class="muted source">{event.source?.component || event.reportingComponent}</td>

@@ -1,55 +1,37 @@
 import type {JSX} from 'preact';
-import {useCan} from '../../../api/access';
-import {useLiveList} from '../../../api/live';
 import {core} from '../../../api/paths';
 import {quantity} from '../../../api/quantity';
-import {bytes} from '../../../ui/format';
+import {useUsage} from '../../../api/usage';
 import {Card} from '../../../ui/layout';
-import {hasFinished, type Container, type Node, type Pod} from '../fields';
+import {hasFinished, type Node, type Pod, type Resources} from '../fields';
 import type {ObjectTabProps} from '../props';
+import {formatAmount, reserved, sum} from './amounts';
+import {useReadableList} from './readable';
+import {Rows} from './Rows';
+import {Share} from './Usage';
 
-const PODS = core('pods');
-
-/** What the node has, and how much of it its pods request. */
+/** What the node has, and how much of it is used and reserved. */
 export function NodeCapacity({object}: ObjectTabProps): JSX.Element | null {
   const {metadata, status: {capacity = {}, allocatable = {}} = {}} = object as Node;
-  const mayList = useCan({verb: 'list', ...PODS});
-  const pods = useLiveList<Pod>(mayList ? PODS : undefined, {fieldSelector: `spec.nodeName=${metadata.name}`})
-    .data?.filter(pod => !hasFinished(pod));
+  const usage = useUsage('nodes', undefined, metadata.name);
+  const pods = useReadableList<Pod>(core('pods'), {fieldSelector: `spec.nodeName=${metadata.name}`})
+    ?.data?.filter(pod => !hasFinished(pod));
   const names = Object.keys(capacity).filter(name => quantity(capacity[name]));
   return names.length === 0 ? null : <Card title="Capacity" flush>
-    <div class="scroll"><table>
-      <thead><tr><th>Resource</th><th>Capacity</th><th>Allocatable</th>{mayList && <th>Requested</th>}</tr></thead>
-      <tbody>{names.map(name => {
+    <Rows columns={['Resource', 'Used', 'Requested', 'Limits', 'Allocatable', 'Capacity']} items={names}
+      cells={name => {
         const usable = quantity(allocatable[name]) ?? 0;
-        const used = pods?.reduce((sum, pod) => sum + (name === 'pods' ? 1 : requestOf(pod, name)), 0);
-        return <tr key={name} class="number">
-          <td>{name}</td>
-          <td>{amount(name, quantity(capacity[name]) ?? 0)}</td>
-          <td>{amount(name, usable)}</td>
-          {mayList && <td>{used !== undefined && <>
-            <progress max={usable || 1} value={used} aria-label={`Requested ${name}`} /> {amount(name, used)}
-            {usable > 0 && <span class="muted"> ({Math.round(100 * used / usable)}%)</span>}
-          </>}</td>}
-        </tr>;
-      })}</tbody>
-    </table></div>
+        const used = name === 'cpu' || name === 'memory' ? usage?.[name] : name === 'pods' ? pods?.length : undefined;
+        const total = (field: keyof Resources): number => sum((pods ?? []).map(pod => reserved(pod, field, name)));
+        return [
+          name,
+          used !== undefined && <Share label="Used" resource={name} value={used} max={usable} />,
+          pods && name !== 'pods' && <Share label="Requested" resource={name} value={total('requests')} max={usable} />,
+          // Limits may exceed the node, so they get no bar that warns.
+          total('limits') > 0 && formatAmount(name, total('limits')),
+          formatAmount(name, usable),
+          formatAmount(name, quantity(capacity[name]) ?? 0),
+        ];
+      }} />
   </Card>;
-}
-
-/** As the scheduler counts: init containers run one at a time, beside the sidecars that have started before them. */
-function requestOf({spec = {}}: Pod, name: string): number {
-  const of = (container: Container): number => quantity(container.resources?.requests?.[name]) ?? 0;
-  let sidecars = 0;
-  let peak = 0;
-  for (const container of spec.initContainers ?? []) {
-    peak = Math.max(peak, sidecars + of(container));
-    sidecars += container.restartPolicy === 'Always' ? of(container) : 0;
-  }
-  const running = (spec.containers ?? []).reduce((sum, container) => sum + of(container), sidecars);
-  return Math.max(peak, running) + (quantity(spec.overhead?.[name]) ?? 0);
-}
-
-function amount(name: string, value: number): string {
-  return /^(memory|ephemeral-storage|hugepages-.*)$/.test(name) ? bytes(value) : value.toLocaleString('en');
 }

@@ -1,16 +1,19 @@
 import type {JSX} from 'preact';
 import {useCan} from '../../../api/access';
+import {kindOfResource} from '../../../api/discovery';
 import type {Selection} from '../../../api/live';
-import {core} from '../../../api/paths';
-import {useParameter} from '../../../app/location';
 import {Card} from '../../../ui/layout';
 import {Async, Empty} from '../../../ui/states';
 import {useLiveTable} from '../../list/liveTable';
-import {RowTable} from '../../list/RowTable';
+import {ObjectTable} from '../../list/ObjectTable';
+import {podSelector} from '../../logs/selector';
 import {pairs, type Service} from '../fields';
 import type {ObjectTabProps} from '../props';
 
-const PODS = core('pods');
+interface Props extends Selection {
+  title?: string;
+  absence: string;
+}
 
 export function NodePods({object}: ObjectTabProps): JSX.Element {
   return <PodTable fieldSelector={`spec.nodeName=${object.metadata.name}`} absence="No pods are on this node" />;
@@ -22,14 +25,19 @@ export function ServicePods({object}: ObjectTabProps): JSX.Element | null {
     absence={`No pods match the selector ${labelSelector}`} />;
 }
 
-function PodTable({absence, ...selection}: Selection & {absence: string}): JSX.Element | null {
-  const mayList = useCan({verb: 'list', ...PODS, namespace: selection.namespace});
-  const live = useLiveTable(mayList ? PODS : undefined, selection);
-  const [order, setOrder] = useParameter('sort');
-  return !mayList ? null : <Card title="Pods" flush>
-    <Async of={live}>{table => table.rows.length === 0 ? <Empty title={absence} />
-      : <RowTable of={PODS} label="Pods" table={table} showsNamespace={!selection.namespace} order={order}
-        onOrder={setOrder} />}
+export function WorkloadPods({kind, object}: ObjectTabProps): JSX.Element | null {
+  const labelSelector = podSelector(object);
+  return !labelSelector ? null : <PodTable namespace={object.metadata.namespace} labelSelector={labelSelector}
+    absence={`This ${kind.kind} has no pods`} />;
+}
+
+export function PodTable({title = 'Pods', absence, ...selection}: Props): JSX.Element | null {
+  const kind = kindOfResource('', 'pods');
+  const mayList = useCan(kind && {verb: 'list', ...kind, namespace: selection.namespace});
+  const live = useLiveTable(mayList ? kind : undefined, selection);
+  return !kind || !mayList ? null : <Card title={title} flush>
+    <Async of={live}>{table =>
+      <ObjectTable kind={kind} table={table} scope={selection}><Empty title={absence} /></ObjectTable>}
     </Async>
   </Card>;
 }

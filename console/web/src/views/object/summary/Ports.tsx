@@ -2,15 +2,13 @@ import type {JSX} from 'preact';
 import {Card} from '../../../ui/layout';
 import type {Service} from '../fields';
 import type {ObjectTabProps} from '../props';
+import {Rows} from './Rows';
 
 export function Ports({object}: ObjectTabProps): JSX.Element | null {
   const ports = (object as Service).spec?.ports;
   return !ports?.length ? null : <Card title="Ports" flush>
-    <div class="scroll"><table>
-      <thead><tr><th>Port</th><th>Name</th><th>Target port</th><th>Node port</th></tr></thead>
-      <tbody>{ports.map(({name, port, protocol = 'TCP', targetPort, nodePort}, index) => <tr key={index}>
-        <td>{port}/{protocol}</td><td>{name ?? '–'}</td><td>{targetPort}</td><td>{nodePort ?? '–'}</td>
-      </tr>)}</tbody>
-    </table></div>
+    <Rows columns={['Port', 'Name', 'Target port', 'Node port']} items={ports}
+      cells={({name, port, protocol = 'TCP', targetPort, nodePort}) =>
+        [`${port}/${protocol}`, name, targetPort, nodePort]} />
   </Card>;
 }

@@ -37,8 +37,8 @@ const OPERATED = new Set([
 ]);
 const BUILT_IN_GROUP = /^([a-z]*|[a-z]+\.(authorization\.|apiserver\.)?k8s\.io)$/;
 const OWNER_LEVELS = 6;
-const SEARCHED_PER_KIND = 500;
-const SEARCH_PERIOD = 15_000;
+export const SEARCHED_PER_KIND = 500;
+export const SEARCH_PERIOD = 15_000;
 
 export function mainOwner({ownerReferences = []}: Metadata): OwnerReference | undefined {
   return ownerReferences.find(each => each.controller) ?? ownerReferences[0];
