@@ -1,0 +1,153 @@
+package dev.keelson.orchestrator.operations.diagnosis.workload;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Containers that exit or are killed. */
+final class Crashes {
+  /** After a run of this length, the node resets its restart back-off. */
+  private static final Duration STABLE_RUN = Duration.ofMinutes(10);
+  private static final String OOM = "OOMKilled";
+  private static final Pattern NO_EXECUTABLE = Pattern.compile(
+      "exec: \"([^\"]+)\": .*(?:not found|no such file)|executable file `([^`]+)` not found");
+
+  private Crashes() {}
+
+  static Optional<Finding> of(ExaminedContainer container) {
+    if (!container.lastExit().isPresent() || container.isComplete() || hasRecovered(container)
+        || wasInterrupted(container)) {
+      return Optional.empty();
+    }
+    return definite(container).or(() -> isLooping(container) ? Optional.of(looping(container)) : single(container));
+  }
+
+  /** By a reboot, after which the reason is unknown, or by a change of its image or size. */
+  private static boolean wasInterrupted(ExaminedContainer container) {
+    return container.lastExit().reason().endsWith("Unknown") || Stream.of("definition changed", "resize requires")
+        .flatMap(text -> container.latestEvent("Killing", text).stream())
+        .anyMatch(event -> isDuringLastRun(event, container));
+  }
+
+  private static boolean isDuringLastRun(Event event, ExaminedContainer container) {
+    return Metadata.lastSeen(event).isAfter(container.exitedAt().minus(container.lastRun()));
+  }
+
+  static boolean isShortLived(ExaminedContainer container) {
+    return container.lastRun().compareTo(STABLE_RUN) < 0;
+  }
+
+  /** A crashing container runs, and may be ready, between its exits. It must clearly outlast its previous run. */
+  static boolean hasRecovered(ExaminedContainer container) {
+    var proven = container.startedAt().plus(container.lastRun().multipliedBy(2)).plus(Grace.RETRY);
+    return container.isRunning() && (!isShortLived(container) || container.in().facts().now().isAfter(proven));
+  }
+
+  /** For a container that is not restarted. */
+  static Finding ofFinalExit(ExaminedContainer container) {
+    return definite(container).orElseGet(() -> failed(container));
+  }
+
+  /** A slow leak kills a container too rarely for a crash loop. */
+  static Optional<Finding> recentOutOfMemory(ExaminedContainer container) {
+    var pod = container.in();
+    return Optional.of(container).filter(each -> each.isRunning() && each.lastExit().reason().equals(OOM)
+            && pod.facts().now().isBefore(each.exitedAt().plus(Grace.AFTERMATH)))
+        .map(Crashes::outOfMemory).map(kill -> pod.warning(kill.code(), kill.cause(), kill.remedy())
+            .since(container.exitedAt()).lookAt(kill.look()).variant(container.spec().name()));
+  }
+
+  private static Optional<Finding> definite(ExaminedContainer container) {
+    return switch (container.lastExit().reason()) {
+      case OOM -> Optional.of(outOfMemory(container));
+      case "StartError", "ContainerCannotRun" -> Optional.of(cannotStart(container, container.lastExit().message()));
+      default -> Probes.kill(container).or(() -> failedHook(container));
+    };
+  }
+
+  private static Finding outOfMemory(ExaminedContainer container) {
+    var pod = container.in();
+    var killed = container.title() + " was killed because ";
+    return container.spec().resources().limits().texts().find("memory").map(limit -> "its memory limit of " + limit)
+        .or(() -> pod.pod().spec().resources().limits().texts().find("memory")
+            .map(limit -> "the pod's memory limit of " + limit))
+        .map(limit -> pod.specError("OutOfMemory", killed + "it exceeded " + limit + ".",
+            "Make it use less memory, or raise the limit"))
+        .orElseGet(() -> pod.specError("OutOfMemory", killed + "its node ran out of memory; it has no memory limit.",
+            "Request the memory that it needs"));
+  }
+
+  static Finding cannotStart(ExaminedContainer container, String message) {
+    var missing = NO_EXECUTABLE.matcher(message);
+    if (missing.find()) {
+      return container.in().specError("CommandNotFound", container.title() + " cannot start because the command "
+          + missing.group(missing.start(1) < 0 ? 2 : 1) + " does not exist in the image " + container.spec().image()
+          + ".", "Correct the command or the image");
+    }
+    return container.in().specError("CannotStart",
+        Phrases.quoting(container.title() + " cannot start", Phrases.after("container process: ", message)),
+        "Correct its command, environment, mounts or security context");
+  }
+
+  private static Optional<Finding> failedHook(ExaminedContainer container) {
+    return container.latestEvent("FailedPostStartHook", "").filter(event -> explainsExit(event, container))
+        .map(_ -> container.in().specError("CannotStart",
+            container.title() + " was stopped because its postStart hook failed.", "Correct the hook"));
+  }
+
+  /** Nodes drop events that repeat often, so an older one counts too if the exit code is that of a stop. */
+  static boolean explainsExit(Event stop, ExaminedContainer container) {
+    return isDuringLastRun(stop, container) || Set.of(0, 137, 143).contains(container.lastExit().exitCode());
+  }
+
+  private static Finding failed(ExaminedContainer container) {
+    return exited(container, "ContainerFailed", " exited");
+  }
+
+  private static boolean isLooping(ExaminedContainer container) {
+    int exits = container.status().restartCount() + (container.isRunning() ? 0 : 1);
+    return exits >= 2 && isShortLived(container);
+  }
+
+  /** One exit is a problem only if the container stays down. */
+  private static Optional<Finding> single(ExaminedContainer container) {
+    var grace = container.restartPolicy() == RestartPolicy.NEVER ? Grace.APPLY : Grace.UNEXPLAINED;
+    return container.isRunning() ? Optional.empty() : Optional.of(
+        failed(container).consequenceOf(container.in().node()).pendingUntil(container.exitedAt().plus(grace)));
+  }
+
+  private static Finding looping(ExaminedContainer container) {
+    return container.lastExit().exitCode() != 0 ? exited(container, "CrashLoop", " keeps exiting")
+        : container.in().specError("ContainerExits",
+            container.title() + " keeps exiting with code 0, and is restarted because it is expected to keep running.",
+            "Use a Job for work that ends, or set a command that stays in the foreground");
+  }
+
+  private static Finding exited(ExaminedContainer container, String code, String verb) {
+    var pod = container.in();
+    var exit = container.lastExit();
+    // The message may be the end of the log, whose last line is most likely the error.
+    var message = exit.message().strip().lines().reduce("", (_, last) -> last);
+    var cause = container.title() + verb + " with code " + exit.exitCode() + meaning(exit.exitCode());
+    return pod.error(code, Phrases.quoting(cause, message),
+            "Read its logs, and correct the application, or its command or settings " + pod.where() + ".")
+        .lookAt(container.logsOfLastExit()).suspecting(pod.configuration());
+  }
+
+  private static String meaning(int exitCode) {
+    return switch (exitCode) {
+      case 126 -> " (command not executable)";
+      case 127 -> " (command not found)";
+      case 134 -> " (aborted)";
+      case 137 -> " (SIGKILL)";
+      case 139 -> " (segmentation fault)";
+      case 143 -> " (SIGTERM)";
+      default -> "";
+    };
+  }
+}

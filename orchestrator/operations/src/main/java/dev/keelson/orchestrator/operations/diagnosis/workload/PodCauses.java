@@ -1,0 +1,123 @@
+package dev.keelson.orchestrator.operations.diagnosis.workload;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.core.v1.ContainerStateWaiting;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds why a pod does not work, for the findings and for the pod's own explanation. */
+public final class PodCauses {
+  private static final String CONFIG_ERROR = "CreateContainerConfigError";
+
+  private PodCauses() {}
+
+  /** For a pod that is not being deleted. Empty only if it works or has succeeded. */
+  public static List<Finding> of(Pod pod, Facts facts) {
+    var examined = ExaminedPod.of(pod, facts);
+    if (PodPhases.isEnded(pod)) {
+      return pod.status().phase() == PodPhase.FAILED ? List.of(failure(examined)) : List.of();
+    }
+    var missing = missing(examined);
+    if (!missing.isEmpty()) {
+      return missing;
+    }
+    if (pod.spec().nodeName().isEmpty()) {
+      return List.of(Unscheduled.of(examined));
+    }
+    var containers = examined.containers();
+    var failing = containers.stream()
+        .flatMap(each -> ofContainer(each).map(finding -> finding.variant(each.spec().name())).stream()).toList();
+    if (!failing.isEmpty()) {
+      return failing;
+    }
+    return pod.status().isTrue("Ready") || isFinishing(containers)
+        ? containers.stream().flatMap(each -> Crashes.recentOutOfMemory(each).stream()).toList()
+        : List.of(Delays.of(examined));
+  }
+
+  /** A pod is no longer ready once one of its app containers has completed. */
+  private static boolean isFinishing(List<ExaminedContainer> containers) {
+    return containers.stream().anyMatch(each -> !each.isInit() && each.isComplete())
+        && containers.stream().allMatch(each -> each.isComplete() || each.status().ready());
+  }
+
+  private static List<Finding> missing(ExaminedPod examined) {
+    var pod = examined.pod();
+    var containers = examined.containers();
+    var refusal = containers.stream().map(each -> each.status().state().waiting())
+        .filter(waiting -> waiting.reason().equals(CONFIG_ERROR)).map(ContainerStateWaiting::message).findFirst();
+    // An init container, or the controller of a gate, may yet create what is missing.
+    boolean mayProvide = !pod.spec().schedulingGates().isEmpty()
+        || containers.stream().anyMatch(each -> each.isInit() && !each.isComplete() && hasRun(each));
+    boolean waits = pod.status().phase() != PodPhase.RUNNING || containers.stream().anyMatch(PodCauses::isRestarting);
+    if (refusal.isEmpty() && (mayProvide || !waits)) {
+      return List.of();
+    }
+    var reported = refusal.orElseGet(() -> Delays.lastStep(examined).message());
+    return Needs.lacking(Needs.toStart(pod), examined.facts(), reported).map(lack -> {
+      var finding = lack.error(examined.owner(), examined.where()).since(Onset.of(examined))
+          .pendingUntil(Metadata.created(pod).plus(Grace.APPLY));
+      return hasReadyTwin(examined) ? lack.blamedFor(finding) : finding;
+    }).toList();
+  }
+
+  private static boolean hasRun(ExaminedContainer container) {
+    return container.isRunning() || container.lastExit().isPresent();
+  }
+
+  private static boolean isRestarting(ExaminedContainer container) {
+    return container.status().state().waiting().reason().equals("ContainerCreating");
+  }
+
+  private static boolean hasReadyTwin(ExaminedPod examined) {
+    var pod = examined.pod();
+    return examined.owner().is(Deployment.TYPE)
+        && examined.facts().find(ReplicaSet.TYPE, pod.namespace(), Metadata.controller(pod).name())
+            .filter(set -> set.status().readyReplicas() > 0).isPresent();
+  }
+
+  private static Optional<Finding> ofContainer(ExaminedContainer container) {
+    return Images.of(container).or(() -> refused(container)).or(() -> Crashes.of(container))
+        .or(() -> Probes.unready(container));
+  }
+
+  private static Optional<Finding> refused(ExaminedContainer container) {
+    var waiting = container.status().state().waiting();
+    var message = waiting.message();
+    if (!waiting.reason().endsWith("Error")) {
+      return Optional.empty();
+    }
+    if (waiting.reason().equals(CONFIG_ERROR) && (message.contains("runAsNonRoot") || message.contains("non-root"))) {
+      return Optional.of(container.in().specError("RunsAsRoot", container.title() + " has runAsNonRoot, but "
+          + (message.contains("non-numeric") ? "its image names a user without a numeric ID." : "would run as root."),
+          "Set securityContext.runAsUser to an ID other than 0"));
+    }
+    // The node retries after ten seconds, so its message may be about an object that has been created since.
+    var grace = waiting.reason().equals(CONFIG_ERROR) ? Grace.RETRY : Duration.ZERO;
+    return Optional.of(
+        Crashes.cannotStart(container, message).pendingUntil(Metadata.created(container.in().pod()).plus(grace)));
+  }
+
+  /** For a pod in the phase Failed. */
+  static Finding failure(ExaminedPod examined) {
+    var status = examined.pod().status();
+    if (status.reason().equals("Evicted")) {
+      return examined.specError("Evicted", Phrases.quoting("The pod was evicted", status.message()),
+          status.message().contains("The node ") ? "Free this resource on the node, or request what the pod needs"
+              : "Make the pod write less, or raise the limit");
+    }
+    // Sidecars are killed, and later containers never start, because another container has failed.
+    return examined.containers().stream().filter(each -> !status.hasMessage() && !Containers.isSidecar(each.spec()))
+        .filter(each -> each.status().state().terminated().exitCode() != 0).findFirst().map(Crashes::ofFinalExit)
+        .orElseGet(() -> examined.error("PodFailed", Phrases.quoting("The pod has failed", status.message()),
+            "Read the pod's logs and events, and then delete or replace it."));
+  }
+}

@@ -1,0 +1,77 @@
+package dev.keelson.orchestrator.operations.diagnosis.workload;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** Decides which problems of a pod are reported. */
+final class PodCheck {
+  private static final Set<String> WORKLOADS =
+      Set.of("ReplicaSet", "StatefulSet", "DaemonSet", "ReplicationController", "Job");
+
+  private PodCheck() {}
+
+  static boolean concerns(Pod pod) {
+    var status = pod.status();
+    return pod.isDeleting() || (status.phase() != PodPhase.SUCCEEDED && (!status.isTrue("Ready")
+        || Containers.statuses(status).stream().anyMatch(each -> each.restartCount() > 0)
+        || !ownNeeds(pod).isEmpty()));
+  }
+
+  static List<Finding> examine(Pod pod, Facts facts) {
+    if (pod.isDeleting()) {
+      // Finalizers have their own check, for all kinds.
+      return pod.metadata().finalizers().isEmpty() ? terminating(pod, facts) : List.of();
+    }
+    if (pod.status().phase() == PodPhase.FAILED && hasWorkload(pod)) {
+      return replaced(pod, facts);
+    }
+    var causes = PodCauses.of(pod, facts);
+    return !causes.isEmpty() ? causes : Needs.lacking(ownNeeds(pod), facts, "").map(lack -> {
+      var examined = ExaminedPod.of(pod, facts);
+      return lack.blamedFor(lack.warning(examined.owner(), examined.where()));
+    }).toList();
+  }
+
+  private static boolean hasWorkload(Pod pod) {
+    return WORKLOADS.contains(Metadata.controller(pod).kind());
+  }
+
+  /** The needs of a workload's running pods are checked once, in its template. */
+  private static List<Need> ownNeeds(Pod pod) {
+    return hasWorkload(pod) || pod.spec().restartPolicy() == RestartPolicy.NEVER ? List.of() : Needs.toStart(pod);
+  }
+
+  private static List<Finding> terminating(Pod pod, Facts facts) {
+    var deadline = pod.metadata().deletionTimestamp().orElse(Instant.EPOCH);
+    if (facts.now().isBefore(deadline)) {
+      return List.of();
+    }
+    var examined = ExaminedPod.of(pod, facts);
+    var node = examined.node();
+    return List.of(examined.warning("PodStuckTerminating", node + " has not stopped a deleted pod.",
+            "Read the pod's events, and check the node's agent and container runtime.")
+        .since(deadline).pendingUntil(deadline.plus(Grace.UNEXPLAINED)).suspecting(examined.ref()).consequenceOf(node));
+  }
+
+  /** A Job reports its own failed pods. Other workloads replace them, which would hide evictions and rejections. */
+  private static List<Finding> replaced(Pod pod, Facts facts) {
+    var status = pod.status();
+    boolean refused = status.reason().equals("Evicted")
+        || (status.message().startsWith("Pod was rejected") && !status.reason().equals("NodeShutdown"));
+    if (!refused || Metadata.isControlledBy(Job.TYPE, pod)
+        || facts.now().isAfter(Metadata.lastTransition(pod).plus(Grace.AFTERMATH))) {
+      return List.of();
+    }
+    var examined = ExaminedPod.of(pod, facts);
+    var failure = PodCauses.failure(examined);
+    return List.of(examined.warning(failure.code(), failure.cause(), failure.remedy()).lookAt(failure.look()));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.keelson.orchestrator.operations.diagnosis.workload;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.types.core.v1.Probe;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Probes that fail. */
+final class Probes {
+  /** Keeps the product of two arbitrary settings within the range of an instant. */
+  private static final long ALLOWANCE_SECONDS_MAX = Integer.MAX_VALUE;
+
+  private Probes() {}
+
+  /** If a probe caused the container's last exit. Only events tell that. */
+  static Optional<Finding> kill(ExaminedContainer container) {
+    var spec = container.spec();
+    var verb = " was stopped because it failed";
+    return container.latestEvent("Killing", " probe").filter(event -> Crashes.explainsExit(event, container))
+        .map(event -> event.message().contains("failed startup")
+            ? failing(container, "Startup", spec.startupProbe(), verb)
+            : failing(container, "Liveness", spec.livenessProbe(), verb));
+  }
+
+  /** If the container runs, and a probe keeps it from being ready. */
+  static Optional<Finding> unready(ExaminedContainer container) {
+    var spec = container.spec();
+    if (!container.isRunning() || container.status().ready()) {
+      return Optional.empty();
+    }
+    var startedBy = container.startedAt().plus(allowance(spec.startupProbe()));
+    if (spec.hasStartupProbe() && !container.status().started().orElse(false)) {
+      return Optional.of(failing(container, "Startup", spec.startupProbe(), " has not passed")
+          .pendingUntil(startedBy.plus(Grace.RETRY)));
+    }
+    if (!spec.hasReadinessProbe()) {
+      return Optional.empty();
+    }
+    var unready = container.in().unreadySince();
+    boolean wasReady = unready.isAfter(container.startedAt().plusSeconds(1));
+    return Optional.of(failing(container, "Readiness", spec.readinessProbe(), " does not pass").pendingUntil(
+        wasReady ? unready.plus(Grace.APPLY) : startedBy.plus(allowance(spec.readinessProbe())).plus(Grace.RETRY)));
+  }
+
+  private static Duration allowance(Probe probe) {
+    return Duration.ofSeconds(Math.min(ALLOWANCE_SECONDS_MAX,
+        probe.initialDelaySeconds() + (long) probe.periodSeconds() * probe.failureThreshold()));
+  }
+
+  private static Finding failing(ExaminedContainer container, String kind, Probe probe, String verb) {
+    var pod = container.in();
+    var name = kind.toLowerCase(Locale.ROOT);
+    var result = container.latestEvent("Unhealthy", kind + " probe")
+        .map(event -> Phrases.after(":", Phrases.after(kind + " probe", event.message()))).orElse("");
+    // The rest of this message is the address of one pod, and the finding may stand for many.
+    var brief = result.contains("connection refused") ? "connection refused" : result;
+    return pod.specError(kind + "Probe",
+            Phrases.quoting(container.title() + verb + " its " + name + " probe (" + action(probe) + ")", brief),
+            "Check the application's logs, or correct the " + name + "Probe or give it more time")
+        .suspecting(pod.configuration()).consequenceOf(pod.node());
+  }
+
+  private static String action(Probe probe) {
+    if (probe.hasHttpGet()) {
+      return "GET " + probe.httpGet().path() + " on port " + probe.httpGet().port();
+    }
+    if (probe.hasTcpSocket()) {
+      return "TCP port " + probe.tcpSocket().port();
+    }
+    return probe.hasGrpc() ? "gRPC on port " + probe.grpc().port() : String.join(" ", probe.exec().command());
+  }
+}
