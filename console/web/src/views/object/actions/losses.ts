@@ -4,7 +4,7 @@ import {concurrently} from '../../../api/concurrently';
 import {request} from '../../../api/http';
 import {apiPath, core} from '../../../api/paths';
 import type {Kind, KubeObject, Resource} from '../../../api/types';
-import {idOf, type Pod} from '../fields';
+import {idOf, type Claim, type PersistentVolume, type Pod} from '../fields';
 
 export interface Loss {
   /** "bad": persistent data is or may be lost; "warn": temporary data is lost; "neutral": none is. */
@@ -12,15 +12,6 @@ export interface Loss {
   text: string;
   /** The claim whose data is meant. */
   claim?: {namespace?: string; name: string};
-}
-
-interface Claim extends KubeObject {
-  spec?: {volumeName?: string; storageClassName?: string};
-}
-
-interface PersistentVolume extends KubeObject {
-  spec?: {persistentVolumeReclaimPolicy?: string; claimRef?: Loss['claim']};
-  status?: {phase?: string};
 }
 
 export interface StatefulSet extends KubeObject {

@@ -18,10 +18,11 @@ export function patch(of: Resource, object: KubeObject, {type, body}: Patch, sub
 }
 
 /** Deletes the object, but no other that has taken its name. */
-export function remove(of: Resource, {metadata: {namespace, name, uid}}: KubeObject): Promise<unknown> {
+export function remove(of: Resource, object: KubeObject, dryRun = false): Promise<unknown> {
+  const {namespace, name, uid} = object.metadata;
   // Without the policy, the pods of a Job would be orphaned.
   const body = {apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background', preconditions: {uid}};
-  return send(apiPath(of, namespace, name), {method: 'DELETE', body});
+  return send(apiPath(of, namespace, name), {method: 'DELETE', body: dryRun ? {...body, dryRun: ['All']} : body});
 }
 
 /** The current version of the object, but no other that has taken its name. */
