@@ -95,15 +95,11 @@ public record HistoryLog(ObjectStore store) {
     }
   }
 
-  void deleteBefore(long millis) {
-    deleteBefore(HistoryKey.time(millis));
-  }
-
   /** Versions go first: an interruption must not leave one that no record counts. */
-  void deleteBefore(String path) {
+  void delete(String fromPath, String toPath) {
     requireDisk();
-    store.deleteRange(HistoryKey.OBJECTS, HistoryKey.OBJECTS + path);
-    store.deleteRange(HistoryKey.CHANGES, HistoryKey.CHANGES + path);
+    store.deleteRange(HistoryKey.OBJECTS + fromPath, HistoryKey.OBJECTS + toPath);
+    store.deleteRange(HistoryKey.CHANGES + fromPath, HistoryKey.CHANGES + toPath);
   }
 
   /** Deleting does not help a full disk: the store keeps a copy of what it deletes until the next compaction. */

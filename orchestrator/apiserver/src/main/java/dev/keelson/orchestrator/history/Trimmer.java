@@ -53,6 +53,8 @@ public final class Trimmer implements AutoCloseable {
   private final NavigableMap<Long, Long> bytesBySecond = new TreeMap<>();
   private long countedToSecond;
   private Instant nextRecount = Instant.EPOCH;
+  private String deletedToPath = "";
+  private Instant nextSweep = Instant.EPOCH;
 
   public Trimmer(ObjectStore store, HistorySettings settings, InstantSource clock) {
     this.log = new HistoryLog(store);
@@ -150,7 +152,7 @@ public final class Trimmer implements AutoCloseable {
 
   private void deleteBefore(long second) {
     announceGap(second);
-    log.deleteBefore(second * 1000);
+    deleteTo(HistoryKey.time(second * 1000));
     bytesBySecond.headMap(second).clear();
   }
 
@@ -159,11 +161,24 @@ public final class Trimmer implements AutoCloseable {
     long batch = 0;
     for (var key : log.keysOf(second)) {
       if (batch > 0 && batch + size(key) > DELETION_BYTES) {
-        log.deleteBefore(key.path());
+        deleteTo(key.path());
         batch = 0;
       }
       batch += size(key);
     }
+  }
+
+  /**
+   * Continues where the last deletion ended, because other writes wait while the store skips deleted keys. Once in an
+   * interval it starts at the beginning, for the entries that came late.
+   */
+  private void deleteTo(String path) {
+    if (!clock.instant().isBefore(nextSweep) || path.compareTo(deletedToPath) <= 0) {
+      deletedToPath = "";
+      nextSweep = clock.instant().plus(INTERVAL);
+    }
+    log.delete(deletedToPath, path);
+    deletedToPath = path;
   }
 
   private void announceGap(long endSecond) {

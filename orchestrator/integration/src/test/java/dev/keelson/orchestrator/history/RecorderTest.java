@@ -59,7 +59,7 @@ final class RecorderTest {
         var remote = StoreUnderTest.overGrpc("http://127.0.0.1:" + member.clientAddresses().getFirst().getPort())) {
       for (var store : List.of(new LocalStore(member.kv(), InstantSource.system()), remote)) {
         var objects = new RecordedObjects(store, USUAL);
-        objects.log.deleteBefore(objects.now.get().toEpochMilli() + 1);
+        objects.log.delete("", HistoryKey.time(objects.now.get().toEpochMilli() + 1));
         var maps = objects.of("configmaps");
         var values = List.of("a".repeat(1_500_000), "b".repeat(1_500_000));
         var first = maps.create(object("large", values.getFirst()));

@@ -56,6 +56,19 @@ final class TrimmerTest {
   }
 
   @Test
+  void an_entry_that_appears_behind_the_deleted_ones_goes_too() {
+    var objects = new RecordedObjects(store, new HistorySettings(Duration.ofMinutes(1), 1 << 20, Set.of()));
+    var late = new RecordedObjects(store, USUAL);
+    for (var name : List.of("a", "b")) {
+      late.of("secrets").create(object(name, "1"));
+      objects.of("configmaps").create(object(name, "1"));
+      objects.pass(Duration.ofMinutes(2));
+      objects.trimmer.round();
+      assertEquals(List.of(), objects.entries());
+    }
+  }
+
+  @Test
   void a_short_disk_deletes_nothing() {
     var objects = new RecordedObjects(store, USUAL);
     objects.of("configmaps").create(object("a", "1"));
