@@ -3,7 +3,7 @@ import {useEffect} from 'preact/hooks';
 import {useCan} from '../api/access';
 import {useLiveList} from '../api/live';
 import {core} from '../api/paths';
-import {useSession} from '../api/session';
+import {useConfinement} from './confinement';
 import {here, navigate, useLocation, useNamespace} from './location';
 
 const NAMESPACES = core('namespaces');
@@ -15,13 +15,12 @@ export function NamespaceChoice(): JSX.Element | null {
   const names = useLiveList(mayList ? NAMESPACES : undefined).data?.map(each => each.metadata.name) ?? [];
 
   // A user who is confined to a namespace would see nothing without one.
-  const isConfined = useCan({verb: 'list', ...core('pods')}) === false;
-  const own = /^system:serviceaccount:([^:]+):/.exec(useSession().user?.name ?? '')?.[1] ?? 'default';
+  const {home, usable = []} = useConfinement(namespace) ?? {};
   useEffect(() => {
-    if (isConfined && !namespace) {
-      navigate(here({namespace: own}), {replace: true});
+    if (home && !namespace) {
+      navigate(here({namespace: home}), {replace: true});
     }
-  }, [isConfined, namespace]);
+  }, [home, namespace]);
 
   function choose(next: string): void {
     // The object of this page is not in the other namespace, so its list is shown.
@@ -30,12 +29,15 @@ export function NamespaceChoice(): JSX.Element | null {
   }
 
   if (mayList === false) {
-    return <input aria-label="Namespace" class="namespace" placeholder="Namespace" value={namespace}
-      onChange={event => choose(event.currentTarget.value.trim())} />;
+    return <>
+      <input key={namespace} aria-label="Namespace" class="namespace" placeholder="Namespace" list="usable-namespaces"
+        defaultValue={namespace} onChange={event => choose(event.currentTarget.value.trim())} />
+      <datalist id="usable-namespaces">{usable.map(name => <option key={name} value={name} />)}</datalist>
+    </>;
   }
   return <select aria-label="Namespace" class="namespace" value={namespace}
     onChange={event => choose(event.currentTarget.value)}>
-    <option value="">All namespaces</option>
+    {!home && <option value="">All namespaces</option>}
     {[...new Set([namespace, ...names])].filter(Boolean).sort().map(name =>
       <option key={name} value={name}>{name}</option>)}
   </select>;

@@ -1,63 +1,81 @@
-import type {JSX} from 'preact';
-import {useAllowed, type Access} from '../api/access';
+import type {ComponentChildren, JSX} from 'preact';
+import {useLayoutEffect, useState} from 'preact/hooks';
+import {useAllowed} from '../api/access';
+import {useKinds} from '../api/discovery';
 import {withQuery} from '../api/paths';
 import {useSession} from '../api/session';
-import {listLink} from './links';
+import {Icon} from '../ui/Icon';
 import {useLocation, useNamespace} from './location';
+import {CLUSTER_PAGES, DEFINITIONS, STORE_PAGES, entryOf, isCustom, type Entry} from './pages';
 
-interface Entry {
-  section: string;
-  label: string;
-  path: string;
-  access?: (namespace: string) => Access;
-}
-
-function list(section: string, label: string, group: string, resource: string, namespaced = true): Entry {
-  return {
-    section, label, path: listLink({group, resource}),
-    access: namespace => ({verb: 'list', group, resource, namespace: namespaced ? namespace : ''}),
-  };
-}
-
-const STORE: Entry[] = [
-  {section: '', label: 'Store', path: '/ui/store'},
-];
-
-const CLUSTER: Entry[] = [
-  {section: '', label: 'Overview', path: '/ui/'},
-  {section: '', label: 'Changes', path: '/ui/history'},
-  list('', 'Events', '', 'events'),
-  list('Workloads', 'Pods', '', 'pods'),
-  list('Workloads', 'Deployments', 'apps', 'deployments'),
-  list('Workloads', 'StatefulSets', 'apps', 'statefulsets'),
-  list('Workloads', 'DaemonSets', 'apps', 'daemonsets'),
-  list('Workloads', 'Jobs', 'batch', 'jobs'),
-  list('Workloads', 'CronJobs', 'batch', 'cronjobs'),
-  list('Network and data', 'Services', '', 'services'),
-  list('Network and data', 'Ingresses', 'networking.k8s.io', 'ingresses'),
-  list('Network and data', 'ConfigMaps', '', 'configmaps'),
-  list('Network and data', 'Secrets', '', 'secrets'),
-  list('Network and data', 'Volume claims', '', 'persistentvolumeclaims'),
-  list('Cluster', 'Nodes', '', 'nodes', false),
-  list('Cluster', 'Namespaces', '', 'namespaces', false),
-  {section: 'Cluster', label: 'All kinds', path: '/ui/kinds'},
-  {section: 'Cluster', label: 'Store', path: '/ui/store',
-    access: () => ({verb: 'post', path: '/keelson/v1/store/read/keys'})},
-];
+const OPEN_AT_FIRST = ['Workloads', 'Network', 'Configuration', 'Cluster'];
+/** Each costs a permission review, unless the user is an administrator. */
+const MOST_CUSTOM_KINDS = 100;
 
 export function Navigation(): JSX.Element {
-  const namespace = useNamespace();
-  const {pathname} = useLocation();
-  const all = useSession().mode === 'store' ? STORE : CLUSTER;
-  const entries = useAllowed(all, entry => entry.access?.(namespace)) ?? all.filter(entry => !entry.access);
-  const current = entries.findLast(({path}) => pathname === path || pathname.startsWith(`${path}/`));
+  const isStore = useSession().mode === 'store';
   return <nav aria-label="Main">
-    {[...new Set(entries.map(entry => entry.section))].map(section => <section key={section}>
-      {section && <h2>{section}</h2>}
-      {entries.filter(entry => entry.section === section).map(entry =>
-        <a key={entry.path} href={withQuery(entry.path, {namespace})} aria-current={entry === current && 'page'}>
-          {entry.label}
-        </a>)}
-    </section>)}
+    <Sections entries={useEntries(isStore ? STORE_PAGES : CLUSTER_PAGES)} />
+    {!isStore && <CustomResources />}
   </nav>;
+}
+
+function useEntries(all: Entry[]): Entry[] {
+  const namespace = useNamespace();
+  return useAllowed(all, entry => entry.access?.(namespace)) ?? all.filter(entry => !entry.access);
+}
+
+function useCurrent(entries: Entry[]): Entry | undefined {
+  const {pathname} = useLocation();
+  return entries.find(({path}) => pathname === path || pathname.startsWith(`${path}/`));
+}
+
+function CustomResources(): JSX.Element | null {
+  const namespace = useNamespace();
+  const all = useKinds().filter(kind => isCustom(kind) && kind.verbs.includes('list')).map(entryOf)
+    .sort((a, b) => a.path.localeCompare(b.path));
+  const entries = useEntries([DEFINITIONS, ...all.slice(0, MOST_CUSTOM_KINDS)]);
+  return entries.length === 0 ? null : <Group title="Custom resources" entries={entries}>
+    <Sections entries={entries} />
+    {all.length > MOST_CUSTOM_KINDS && <a href={withQuery('/ui/kinds', {namespace})}>More kinds…</a>}
+  </Group>;
+}
+
+function Sections({entries}: {entries: Entry[]}): JSX.Element {
+  const namespace = useNamespace();
+  const current = useCurrent(entries);
+  return <>{[...new Set(entries.map(entry => entry.section))].map(section => {
+    const members = entries.filter(entry => entry.section === section);
+    const links = members.map(entry => <a key={entry.path} class="truncate" href={withQuery(entry.path, {namespace})}
+      aria-current={entry === current && 'page'}>{entry.label}</a>);
+    return section ? <Group key={section} title={section} entries={members}>{links}</Group> : links;
+  })}</>;
+}
+
+interface GroupProps {
+  title: string;
+  entries: Entry[];
+  children: ComponentChildren;
+}
+
+/** Stays as the user has left it, but opens for the time that one of its pages is shown. */
+function Group({title, entries, children}: GroupProps): JSX.Element {
+  const key = `keelson-sidebar-${title}`;
+  const hasCurrent = useCurrent(entries) !== undefined;
+  const opens = (): boolean =>
+    hasCurrent || (localStorage.getItem(key) ?? String(OPEN_AT_FIRST.includes(title))) === 'true';
+  const [isOpen, setOpen] = useState(opens);
+  useLayoutEffect(() => setOpen(opens()), [hasCurrent]);
+
+  function toggle(): void {
+    localStorage.setItem(key, String(!isOpen));
+    setOpen(!isOpen);
+  }
+
+  return <section>
+    <button class="quiet" aria-expanded={isOpen} title={title} onClick={toggle}>
+      <span class="truncate">{title}</span><Icon name={isOpen ? 'down' : 'right'} size={12} />
+    </button>
+    {isOpen && children}
+  </section>;
 }

@@ -1,18 +1,19 @@
 import {withQuery, type Parameters} from '../api/paths';
 import {Shared, useShared} from '../ui/state';
+import {mayLeave} from './leaving';
 
 const current = new Shared(new URL(location.href));
-/** Each returns false to keep the user on the page, for example because of unsaved text. */
-export const leaveGuards = new Set<() => boolean>();
 
-function mayLeave(): boolean {
-  return [...leaveGuards].every(guard => guard());
+/** The tabs of an object are one page, whose unfinished work continues. */
+function mayGoTo(href: string): boolean {
+  const pageOf = ({pathname, searchParams}: URL): string => `${pathname}?${searchParams.get('namespace')}`;
+  return pageOf(new URL(href, location.href)) === pageOf(current.value) || mayLeave();
 }
 
 export function navigate(href: string, {replace = false} = {}): void {
   if (replace) {
     history.replaceState(null, '', href);
-  } else if (mayLeave()) {
+  } else if (mayGoTo(href)) {
     history.pushState(null, '', href);
     scrollTo(0, 0);
   }
@@ -39,7 +40,7 @@ export function useNamespace(): string {
 }
 
 addEventListener('popstate', () => {
-  if (mayLeave()) {
+  if (mayGoTo(location.href)) {
     current.value = new URL(location.href);
   } else {
     history.pushState(null, '', current.value);

@@ -1,23 +1,20 @@
 import type {JSX} from 'preact';
 import {useCan} from '../../api/access';
-import {request} from '../../api/http';
 import {useLoad} from '../../api/load';
-import {apiPath, core, withQuery} from '../../api/paths';
-import type {KubeObject} from '../../api/types';
+import {listNames} from '../../api/names';
+import {core} from '../../api/paths';
 import {here, navigate, useParameter} from '../../app/location';
 
 const CHOICES_MAX = 500;
 const PERIOD = 30_000;
-const METADATA = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, application/json';
 
 /** Empty while it loads, and for a user who may not list the resource. */
 function useNames(resource: string, namespace?: string): string[] {
   const isAllowed = useCan({verb: 'list', group: '', resource, namespace});
-  const path = withQuery(apiPath(core(resource), namespace), {limit: CHOICES_MAX});
   const {data} = useLoad(async signal =>
-    isAllowed ? await request<{items: KubeObject[] | null}>(path, {signal, accept: METADATA}) : undefined,
-  [path, isAllowed], PERIOD);
-  return data?.items?.map(item => item.metadata.name) ?? [];
+    isAllowed ? await listNames(core(resource), namespace, CHOICES_MAX, signal) : undefined,
+  [resource, namespace, isAllowed], PERIOD);
+  return data?.items.map(item => item.name) ?? [];
 }
 
 /** Chooses the pod from which the path starts. */

@@ -30,7 +30,7 @@ function Advice({pod, explanation}: {pod: KubeObject; explanation: Explanation})
   const changesPod = options.some(({remedies}) => remedies.some(each => each.targets.some(({kind}) => kind === 'Pod')));
   return <Card title={reasons.length ? `What ${restricted ? 'could' : 'would'} make it fit` : 'What to do'}>
     <div class="why-options">
-      {options.map(({node, remedies}, index) => <div key={node} class="why-option">
+      {options.map(({node, remedies}, index) => <div key={index} class="why-option">
         {node && <h3>
           {index ? 'Or on' : 'On'} <TargetLink target={{kind: 'Node', namespace: '', name: node}} />
           {remedies.length > 1 && <div class="muted small">with all of these</div>}
@@ -48,8 +48,8 @@ function Advice({pod, explanation}: {pod: KubeObject; explanation: Explanation})
 function WhereToEdit({pod}: {pod: KubeObject}): JSX.Element {
   const {namespace = '', name, ownerReferences} = pod.metadata;
   return ownerReferences?.some(owner => owner.controller) ? <OwnerNotice object={pod} /> : <Notice tone="info">
-    Most of a pod's spec cannot be changed in place. For such a change, delete the pod and create it again.{' '}
-    <TargetLink target={{kind: 'Pod', namespace, name}} tab="yaml" label="Open its YAML" />
+    Most of a pod's spec cannot be changed in place. For such a change, the editor offers to replace the pod.{' '}
+    <TargetLink target={{kind: 'Pod', namespace, name}} tab="yaml" label="Edit its YAML" />
   </Notice>;
 }
 

@@ -10,6 +10,7 @@ const RESOURCES: Record<string, {group: string; resource: string}> = {
   Node: {group: '', resource: 'nodes'},
   Service: {group: '', resource: 'services'},
   PersistentVolumeClaim: {group: '', resource: 'persistentvolumeclaims'},
+  StorageClass: {group: 'storage.k8s.io', resource: 'storageclasses'},
   ResourceClaim: {group: 'resource.k8s.io', resource: 'resourceclaims'},
   EndpointSlice: {group: 'discovery.k8s.io', resource: 'endpointslices'},
   NetworkPolicy: {group: 'networking.k8s.io', resource: 'networkpolicies'},

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.session.ConsoleLogin;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.Names;
 import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,10 @@ public final class ConsoleCommand implements Callable<Integer> {
   @Option(names = {"--url", "--no-open"}, description = "Print only the link, and do not start a browser.")
   private boolean isBare;
 
+  @Option(names = {"-n", "--namespace"}, paramLabel = "NAME",
+      description = "Namespace to open (default: that of the kubeconfig's context, or all if that is \"default\").")
+  private @Nullable String namespace;
+
   @Override
   public Integer call() throws IOException {
     var command = requireNonNull(spec).commandLine();
@@ -58,9 +64,10 @@ public final class ConsoleCommand implements Callable<Integer> {
       throw new ParameterException(command, "give either --kubeconfig or --dir");
     }
     var file = cluster.kubeconfig(MachineLayout.SYSTEM, System.getenv());
+    var page = firstPage(file, namespace);
     var config = Kubeconfig.read(file);
     var ticket = createTicket(config);
-    var link = config.server() + ConsoleFiles.ROOT + "#ticket="
+    var link = config.server() + page + "#ticket="
         + URLEncoder.encode(ticket.path("ticket").asText(), StandardCharsets.UTF_8);
     command.getOut().println(link);
     command.getOut().flush();
@@ -78,6 +85,16 @@ public final class ConsoleCommand implements Callable<Integer> {
         ? "Starting the browser. If it does not show the console, paste the link into it."
         : "Open the link in a browser.");
     return 0;
+  }
+
+  /** The path and query of the link. Without a namespace, the console shows all, or one that the user may read. */
+  static String firstPage(Path kubeconfig, @Nullable String requested) throws IOException {
+    var name = requested == null ? Kubeconfig.namespace(kubeconfig) : requested;
+    if (!Names.label(name).isEmpty()) {
+      throw new UserError("invalid namespace in " + (requested == null ? kubeconfig.toString() : "--namespace")
+          + ": use up to 63 lowercase letters, digits and inner hyphens");
+    }
+    return requested == null && name.equals("default") ? ConsoleFiles.ROOT : ConsoleFiles.ROOT + "?namespace=" + name;
   }
 
   private static JsonNode createTicket(Kubeconfig config) {
