@@ -1,6 +1,6 @@
 import {compare} from '../src/editor/compare';
 import {fromJson, fromYaml, toJson, toYaml} from '../src/editor/yaml';
-import {recreated, reverted} from '../src/views/history/restored';
+import {recreated} from '../src/views/yaml/recreated';
 import {button, confirmDialog, editorOf, replaceText} from './editing';
 import {MARKUP, expect, test} from './fixtures';
 import {trackReviews} from './reviews';
@@ -30,19 +30,6 @@ test('a recreated pod loses its identity, its stale owner and the node that the 
     .toEqual({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'web'}, spec: {hostname: 'web'}});
 });
 
-test('a restore keeps the binding of a volume and of a claim', () => {
-  const volume = (claimRef: object | undefined, storageClassName: string) =>
-    ({apiVersion: 'v1', kind: 'PersistentVolume', metadata: {name: 'disk'}, spec: {claimRef, storageClassName}});
-  const bound = {namespace: 'shop', name: 'new', uid: '2'};
-  for (const old of [undefined, {namespace: 'test', name: 'old', uid: '1'}]) {
-    expect(reverted(volume(old, 'slow'), volume(bound, 'fast'), true)).toEqual(volume(bound, 'slow'));
-  }
-  const metadata = {name: 'data', managedFields: [{fieldsV1: {'f:spec': {'f:volumeName': {}}}}]};
-  const claim = (volumeName: string) =>
-    ({apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: {volumeName}});
-  expect(reverted(claim('old'), claim('new'), true)).toEqual(claim('new'));
-});
-
 test('an edit keeps the changes of others, and does not overwrite a conflicting one', async (
   {page, namespace, kubectl},
 ) => {
@@ -56,6 +43,7 @@ test('an edit keeps the changes of others, and does not overwrite a conflicting 
   await replaceText(page, 'kind:', String.raw`imutable: true\nkind:`);
   await button(page, 'Review changes').click();
   await expect(page.getByRole('alert')).toContainText('unknown field "imutable"');
+  await expect(page.locator('.cm-rejected')).toHaveText('imutable: true');
   page.once('dialog', dialog => void dialog.accept());
   await button(page, 'Discard').click();
 

@@ -6,6 +6,8 @@ import {Compartment, EditorState, Transaction, type ChangeSpec, type Extension} 
 import {EditorView, highlightSpecialChars, keymap, lineNumbers} from '@codemirror/view';
 import type {JSX} from 'preact';
 import {useLayoutEffect, useMemo, useRef} from 'preact/hooks';
+import {foldLastApplied, keepingFold} from './lastApplied';
+import {MARKS, markLines} from './marks';
 import type {CodeEditorProps} from './props';
 import {HIGHLIGHTING, THEME} from './theme';
 
@@ -13,13 +15,13 @@ const NONCE = document.querySelector<HTMLMetaElement>('meta[name=style-nonce]')?
 
 const BASICS: Extension = [
   EditorView.cspNonce.of(NONCE), THEME, EditorView.lineWrapping, lineNumbers(), highlightSpecialChars(), history(),
-  search({top: true}), keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),
+  search({top: true}), keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]), MARKS,
   // A carriage return is part of the value, and would otherwise be lost.
   EditorState.lineSeparator.of('\n'),
 ];
 
 export default function CodeMirror(props: CodeEditorProps): JSX.Element {
-  const {value, label, language = 'yaml'} = props;
+  const {value, label, rejected, language = 'yaml'} = props;
   const readOnly = props.readOnly || !props.onChange;
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | undefined>(undefined);
@@ -48,13 +50,18 @@ export default function CodeMirror(props: CodeEditorProps): JSX.Element {
     language === 'yaml' ? [yaml(), syntaxHighlighting(HIGHLIGHTING), foldGutter()] : [],
   ])}), [readOnly, label, language]);
 
+  useLayoutEffect(() => editor.current && foldLastApplied(editor.current), []);
+
   useLayoutEffect(() => {
-    const shown = editor.current?.state.doc.toString() ?? value;
-    if (shown !== value) {
+    const view = editor.current;
+    const shown = view?.state.doc.toString() ?? value;
+    if (view && shown !== value) {
       const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)];
-      editor.current?.dispatch({changes: replacement(shown, value), annotations});
+      keepingFold(view, () => view.dispatch({changes: replacement(shown, value), annotations}));
     }
   }, [value]);
+
+  useLayoutEffect(() => editor.current && markLines(editor.current, rejected ?? []), [rejected]);
 
   return <div ref={parent} class="code-editor" />;
 }

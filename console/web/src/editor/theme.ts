@@ -11,6 +11,7 @@ export const THEME = EditorView.theme({
   '.cm-gutters': {border: 'none', background: 'var(--sunken)', color: 'var(--muted)'},
   '.cm-lineNumbers .cm-gutterElement': {minWidth: '2.25rem'},
   '.cm-foldPlaceholder': {border: 'none', background: 'var(--sunken)', color: 'var(--muted)'},
+  '.cm-rejected': {background: 'var(--bad-soft)', boxShadow: 'inset 3px 0 var(--bad)'},
   '.cm-specialChar': {color: 'var(--bad)'},
   '.cm-searchMatch': {background: 'var(--warn-soft)'},
   '.cm-searchMatch-selected': {outline: '1px solid var(--warn)'},

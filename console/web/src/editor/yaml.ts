@@ -1,4 +1,4 @@
-import {Scalar, isCollection, parseAllDocuments, stringify, visit, type Pair} from 'yaml';
+import {Scalar, isCollection, parseAllDocuments, stringify, visit, type Document, type LineCounter, type Pair} from 'yaml';
 import {SCALARS} from './scalars';
 
 const SCHEMA = {schema: 'failsafe', customTags: SCALARS, resolveKnownTags: false};
@@ -25,13 +25,23 @@ function quoteBlank(_key: unknown, value: unknown): unknown {
     : value;
 }
 
+export class InvalidYaml extends Error {
+  constructor(message: string, readonly line: number) {
+    super(`Invalid YAML: ${message}.`);
+  }
+}
+
+export function documentsOf(text: string, lineCounter?: LineCounter): Document.Parsed[] {
+  return parseAllDocuments(text, {...SCHEMA, merge: true, lineCounter});
+}
+
 /** The documents of a text, without the empty ones. Throws an error that names the line and column. */
 export function fromYaml(text: string): unknown[] {
-  return parseAllDocuments(text, {...SCHEMA, merge: true}).map(document => {
+  return documentsOf(text).map(document => {
     const [error] = document.errors;
     if (error) {
       // The other lines of the message are an excerpt of the text.
-      throw new Error(`Invalid YAML: ${error.message.replace(/:?\n[^]*/, '')}.`);
+      throw new InvalidYaml(error.message.replace(/:?\n[^]*/, ''), error.linePos?.[0].line || 1);
     }
     visit(document, {
       Alias(_key, alias, ancestors) {

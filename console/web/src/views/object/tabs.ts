@@ -12,6 +12,8 @@ export interface ObjectTab {
   /** The permission that it needs, other than reading the object. */
   access?: (props: ObjectTabProps) => Access;
   showsDeleted?: boolean;
+  /** Once opened, it is only hidden while another tab is shown. */
+  staysOpen?: boolean;
   View: ComponentType<ObjectTabProps>;
 }
 
@@ -31,7 +33,7 @@ export const TABS: ObjectTab[] = [
   {
     id: 'terminal', label: 'Terminal', View: lazy(() => import('../terminal/TerminalTab')),
     appliesTo: props => isPod(props) && (props.object.status as {phase?: string} | undefined)?.phase === 'Running',
-    access: podAccess('create', 'exec'),
+    access: podAccess('create', 'exec'), staysOpen: true,
   },
 ];
 

@@ -19,6 +19,7 @@ import {EditorBar} from './EditorBar';
 import {objectsOf} from './fields';
 import {ObjectDiff} from './ObjectDiff';
 import {Rejection, Warnings} from './outcomes';
+import {rejectedLines} from './rejections';
 import {template} from './templates';
 
 export default function CreatePage(): JSX.Element {
@@ -28,6 +29,7 @@ export default function CreatePage(): JSX.Element {
   const edit = useDraft(NEW_OBJECTS);
   const text = edit?.text ?? original;
   const [outcome, setOutcome] = useState<Creation[] | Error>();
+  const [rejected, setRejected] = useState<number[]>();
   const [isBusy, setBusy] = useState(false);
 
   function change(next: string): void {
@@ -39,7 +41,9 @@ export default function CreatePage(): JSX.Element {
       return;
     }
     setBusy(true);
-    setOutcome(await Promise.resolve(text).then(objectsOf).then(objects => tryOut(objects, namespace)).catch(asError));
+    const result = await Promise.resolve(text).then(objectsOf).then(all => tryOut(all, namespace)).catch(asError);
+    setOutcome(result);
+    setRejected(rejectedLines(text, result instanceof Error ? [result] : result.map(each => each.error)));
     setBusy(false);
   }
 
@@ -68,7 +72,7 @@ export default function CreatePage(): JSX.Element {
     <EditorBar isEdited={!!edit} canReview={text.trim() !== ''} onReview={() => void review()} />
     {outcome instanceof Error && <Rejection error={outcome} />}
     {failed.map(each => <Preview creation={each} />)}
-    <CodeEditor label="YAML" value={text} onChange={change} onSubmit={() => void review()} />
+    <CodeEditor label="YAML" value={text} rejected={rejected} onChange={change} onSubmit={() => void review()} />
     {creations.length > 0 && failed.length === 0 &&
       <Confirm wide title={`Create ${count(creations.length, 'object')}?`} verb="Create"
         onConfirm={() => createAll(creations)} onClose={() => setOutcome(last => last === outcome ? undefined : last)}>

@@ -9,7 +9,7 @@ import {objectLink} from '../../app/links';
 import {Notice} from '../../ui/states';
 
 /** Points to the object in which a lasting change is made: for a pod, its Deployment rather than its ReplicaSet. */
-export function OwnerNotice({object}: {object: KubeObject}): JSX.Element | null {
+export function OwnerNotice({object, title}: {object: KubeObject; title?: string}): JSX.Element | null {
   const {namespace} = object.metadata;
   const direct = controllerOf(object);
   const {data: owner} = useLoad(async signal => {
@@ -23,9 +23,11 @@ export function OwnerNotice({object}: {object: KubeObject}): JSX.Element | null 
     return null;
   }
   if (owner.kind === 'Node') {
-    return <Notice tone="info">This is a static pod. Edit its manifest file on the node {owner.name}.</Notice>;
+    return <Notice tone="info" title={title}>
+      This is a static pod. Edit its manifest file on the node {owner.name}.
+    </Notice>;
   }
-  return <Notice tone="info">
+  return <Notice tone="info" title={title}>
     This {object.kind} has an owner, which can replace it or undo changes to it. For a lasting change,{' '}
     <a href={objectLink(kind, namespace, owner.name, {tab: 'yaml'})}>edit {owner.kind} {owner.name}</a>.
   </Notice>;

@@ -11,7 +11,7 @@ import type {ObjectTabProps} from '../object/props';
 import {draft, useDraft} from './draft';
 import {EditorBar} from './EditorBar';
 import {MANAGED_FIELDS, without} from './fields';
-import {read} from './objects';
+import {readIfExists} from './objects';
 import {OwnerNotice} from './OwnerNotice';
 import {useReview} from './review';
 import {isSecret, masked} from './secrets';
@@ -20,11 +20,12 @@ export default function YamlTab({kind, object}: ObjectTabProps): JSX.Element {
   const {namespace, name, resourceVersion} = object.metadata;
   const path = apiPath(kind, namespace, name);
   // The page's own copy of the object has rounded large integers.
-  const exact = useLoad(signal => read(path, signal), [path]);
+  const exact = useLoad(signal => readIfExists(path, signal), [path]);
   useReload(resourceVersion, exact.reload);
+  // The editor of a deleted object stays for as long as it has unsaved text.
+  const base = useDraft(path)?.base;
   return <div class="stack">
-    <OwnerNotice object={object} />
-    <Async of={exact}>{live => <Editor key={path} kind={kind} live={live} />}</Async>
+    <Async of={{...exact, data: exact.data ?? base}}>{live => <Editor key={path} kind={kind} live={live} />}</Async>
   </div>;
 }
 
@@ -46,6 +47,7 @@ function Editor({kind, live}: {kind: Kind; live: KubeObject}): JSX.Element {
   }
 
   return <>
+    {!review.needsNewObject && <OwnerNotice object={live} />}
     {isMasked && <div class="row">
       <button onClick={() => setRevealed(true)}>Reveal values</button>
       <span class="muted small">The values of a Secret are encoded in base64.</span>
@@ -54,6 +56,6 @@ function Editor({kind, live}: {kind: Kind; live: KubeObject}): JSX.Element {
     {isEditable && <EditorBar isEdited={!!edit} canReview={!!edit} onReview={review.start} />}
     {review.outcome}
     <CodeEditor label="YAML" value={edit?.text ?? original} readOnly={!isEditable} onChange={change}
-      onSubmit={review.start} />
+      rejected={review.rejected} onSubmit={review.start} />
   </>;
 }

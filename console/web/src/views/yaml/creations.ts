@@ -2,7 +2,7 @@ import {discover, kindOf} from '../../api/discovery';
 import {ApiError, asError, isTransient, pause} from '../../api/http';
 import {apiPath} from '../../api/paths';
 import type {Kind, KubeObject} from '../../api/types';
-import {fieldAt} from './fields';
+import {RESOURCE_VERSION, fieldAt, without} from './fields';
 import {write, type Written} from './objects';
 
 /** One document, and what its dry run has shown. */
@@ -75,5 +75,6 @@ async function post(object: KubeObject, namespace: string, dryRun: boolean): Pro
       + 'or create its CustomResourceDefinition first.');
   }
   const path = apiPath(kind, kind.namespaced ? object.metadata.namespace || namespace : undefined);
-  return write('POST', path, object, dryRun);
+  // As kubectl create does for an exported object. The server overwrites the other fields that it owns.
+  return write('POST', path, without(object, [RESOURCE_VERSION]), dryRun);
 }

@@ -1,5 +1,5 @@
 import type {KubeObject} from '../../api/types';
-import {leaveGuards} from '../../app/location';
+import {unfinished} from '../../app/leaving';
 import {Shared, useShared} from '../../ui/state';
 
 export interface Draft {
@@ -12,7 +12,7 @@ export interface Draft {
 
 export const NEW_OBJECTS = 'new';
 
-/** Unsaved text. It is kept outside the editor, which disappears when its object is deleted or the session ends. */
+/** Unsaved text. It is kept outside the editor, which disappears behind another tab or when the session ends. */
 export const draft = new Shared<Draft | undefined>(undefined);
 
 export function useDraft(subject: string): Draft | undefined {
@@ -20,17 +20,11 @@ export function useDraft(subject: string): Draft | undefined {
   return current?.subject === subject ? current : undefined;
 }
 
-/** Asks the user if there is unsaved text. Returns false if they want to keep it. */
-export function discardDraft(): boolean {
-  if (draft.value && confirm('Discard your unsaved changes?')) {
-    draft.value = undefined;
-  }
-  return !draft.value;
-}
+const EDIT = {loss: 'Your unsaved changes will be discarded.', abandon: () => void (draft.value = undefined)};
+draft.subscribe(() => draft.value ? unfinished.add(EDIT) : unfinished.delete(EDIT));
 
-leaveGuards.add(discardDraft);
-addEventListener('beforeunload', event => {
-  if (draft.value) {
-    event.preventDefault();
+export function discardDraft(): void {
+  if (confirm('Discard your unsaved changes?')) {
+    EDIT.abandon();
   }
-});
+}

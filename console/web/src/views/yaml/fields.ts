@@ -4,8 +4,9 @@ import {fromYaml, isMapping} from '../../editor/yaml';
 export type Path = string[];
 
 export const MANAGED_FIELDS = ['metadata', 'managedFields'];
+export const RESOURCE_VERSION = ['metadata', 'resourceVersion'];
 /** Fields that the server changes with every write. */
-export const BOOKKEEPING = [MANAGED_FIELDS, ['metadata', 'resourceVersion'], ['metadata', 'generation']];
+export const BOOKKEEPING = [MANAGED_FIELDS, RESOURCE_VERSION, ['metadata', 'generation']];
 export const LAST_APPLIED = ['metadata', 'annotations', 'kubectl.kubernetes.io/last-applied-configuration'];
 export const STATUS = ['status'];
 
@@ -52,13 +53,31 @@ export function isSame(one: unknown, other: unknown): boolean {
 
 /** The objects of a YAML text, with the items of a List in its place. */
 export function objectsOf(text: string): KubeObject[] {
-  const documents = fromYaml(text)
-    .flatMap(each => isMapping(each) && each.kind === 'List' && Array.isArray(each.items) ? each.items : [each]);
-  return documents.map((document: unknown, index) => {
-    if (!isMapping(document) || typeof document.apiVersion !== 'string' || typeof document.kind !== 'string'
-      || !isMapping(document.metadata)) {
+  return placedObjectsOf(text).map(({object}) => object);
+}
+
+interface Placed<T> {
+  object: T;
+  /** Where it is in the text: "[0].items[2]" for the third item of the first document. */
+  place: string;
+}
+
+export function placedObjectsOf(text: string): Placed<KubeObject>[] {
+  return fromYaml(text).flatMap((each, index) => flattened(each, `[${index}]`)).map(({object, place}, index) => {
+    if (!isMapping(object) || typeof object.apiVersion !== 'string' || typeof object.kind !== 'string'
+      || !isMapping(object.metadata)) {
       throw new Error(`Document ${index + 1} is not an API object: it needs the fields apiVersion, kind and metadata.`);
     }
-    return document as unknown as KubeObject;
+    return {object: object as unknown as KubeObject, place};
   });
+}
+
+/** The items of a list such as PodList have no type of their own. */
+function flattened(object: unknown, place: string): Placed<unknown>[] {
+  if (!isMapping(object) || !String(object.kind).endsWith('List') || !Array.isArray(object.items)) {
+    return [{object, place}];
+  }
+  const type = {apiVersion: object.apiVersion, kind: String(object.kind).replace(/List$/, '') || undefined};
+  return object.items.flatMap((item: unknown, index) =>
+    flattened(isMapping(item) && !item.kind ? {...type, ...item} : item, `${place}.items[${index}]`));
 }

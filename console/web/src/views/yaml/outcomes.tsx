@@ -2,7 +2,7 @@ import type {JSX} from 'preact';
 import {ApiError} from '../../api/http';
 import {toYaml} from '../../editor/yaml';
 import {Failure, Notice} from '../../ui/states';
-import {fieldAt} from './fields';
+import {causesOf} from './rejections';
 import {isSecret} from './secrets';
 import type {Collision} from './update';
 
@@ -17,12 +17,20 @@ export function Rejection({error}: {error: Error}): JSX.Element {
   if (!(error instanceof ApiError) || ![400, 409, 422].includes(error.status)) {
     return <Failure error={error} />;
   }
-  const causes = fieldAt(error.body, ['details', 'causes']) as {field?: string; message?: string}[] | undefined;
-  return <Notice tone="bad" title="The server rejects the object">
-    {causes?.length
-      ? <ul class="review-list">{causes.map(({field, message}) => <li><code>{field}</code> {message}</li>)}</ul>
-      : error.message}
-  </Notice>;
+  return <Notice tone="bad" title="The server rejects the object"><Reasons error={error} /></Notice>;
+}
+
+export function Reasons({error}: {error: Error}): JSX.Element {
+  const causes = causesOf(error);
+  return causes.length === 0 ? <Message text={error.message} /> : <ul class="review-list">
+    {causes.map(({field, message = ''}) => <li><code>{field}</code> <Message text={message} /></li>)}
+  </ul>;
+}
+
+/** What follows the first line is usually a diff, which needs its line breaks and indentation. */
+function Message({text}: {text: string}): JSX.Element {
+  const [first, ...rest] = text.trimEnd().split('\n');
+  return <>{first}{rest.length > 0 && <pre class="refusal-details" tabIndex={0}>{rest.join('\n')}</pre>}</>;
 }
 
 export function Conflicts({collision, onKeep}: {collision: Collision; onKeep: () => void}): JSX.Element {

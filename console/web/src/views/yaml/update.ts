@@ -18,6 +18,16 @@ export type Updated = Written & {live: KubeObject};
 const ATTEMPTS = 8;
 const UID = ['metadata', 'uid'];
 
+/** The live object with the changes from `base` to `edited`. */
+export function rebased(kind: Kind, base: KubeObject, edited: KubeObject, live: KubeObject): Omit<Collision, 'live'> {
+  const owned = [...BOOKKEEPING, UID, ...kind.subresources.includes('status') ? [STATUS] : []];
+  const {merged, conflicts} = merge(withFieldsOf(base, live, owned), withFieldsOf(edited, live, owned), live);
+  if (live.metadata.uid !== base.metadata.uid) {
+    conflicts.unshift({field: UID.join('.'), mine: base.metadata.uid, theirs: live.metadata.uid});
+  }
+  return {merged, conflicts};
+}
+
 /**
  * Makes the changes from `base` to `edited` on the live object. What others have changed since `base` is kept; if they
  * changed the same field, nothing is written.
@@ -27,13 +37,9 @@ export async function update(
 ): Promise<Updated | Collision> {
   const path = apiPath(kind, base.metadata.namespace, base.metadata.name);
   const ignoresStatus = kind.subresources.includes('status');
-  const owned = ignoresStatus ? [...BOOKKEEPING, UID, STATUS] : [...BOOKKEEPING, UID];
   for (let attempt = 1; ; attempt++) {
     const live = await read(path);
-    const {merged, conflicts} = merge(withFieldsOf(base, live, owned), withFieldsOf(edited, live, owned), live);
-    if (live.metadata.uid !== base.metadata.uid) {
-      conflicts.unshift({field: UID.join('.'), mine: base.metadata.uid, theirs: live.metadata.uid});
-    }
+    const {merged, conflicts} = rebased(kind, base, edited, live);
     if (conflicts.length > 0) {
       return {live, merged, conflicts};
     }
