@@ -1,8 +1,19 @@
 import type {Page} from '@playwright/test';
 import {readFile} from 'node:fs/promises';
+import {parse} from '../src/views/logs/line';
 import {MARKUP, busyboxPod, busyboxSpec, expect, test} from './fixtures';
 
 const texts = (page: Page) => page.getByRole('log').locator('.log-text');
+
+test('colors become spans that continue on the next line, and other escapes are dropped', () => {
+  const line = parse('a\x1b[1;31mb\x1b[2K\x1b]0;title\x07c\x1b[m\x1b[>4;2md\x1b[38;5;46;48;2;0;0;200me\x1b[3', {});
+  expect(line.text).toBe('abcde');
+  expect(line.spans).toEqual(
+    [{start: 1, classes: 'sgr-red sgr-bold'}, {start: 3, classes: ''}, {start: 4, classes: 'sgr-green sgr-on-blue'}]);
+  expect(parse('\x1b[49mf\x1b[38:2::250:200:0mg', line.style).spans.map(span => span.classes))
+    .toEqual(['sgr-green', 'sgr-yellow']);
+  expect(parse('\x1b[31mx\x1b[32my'.repeat(1000), {}).spans).toHaveLength(201);
+});
 
 test('the logs of a workload are merged, followed and shown as text', async ({page, namespace, apply, kubectl}) => {
   const labels = {app: 'talk'};
@@ -15,11 +26,15 @@ test('the logs of a workload are merged, followed and shown as text', async ({pa
     kubectl('exec', pod, '-c', container, '--', 'sh', '-c', `${command} >/proc/1/fd/1`);
   await page.goto(`/ui/r/apps/statefulsets/talk?namespace=${namespace}&tab=logs`);
   await expect(texts(page)).toHaveText([MARKUP]);
+  await page.emulateMedia({colorScheme: 'dark'});
+  await expect(texts(page).locator('span')).toHaveCSS('color', 'rgb(255, 141, 141)');
+  await page.emulateMedia({colorScheme: 'light'});
+  await expect(texts(page).locator('span')).toHaveCSS('color', 'rgb(185, 35, 44)');
   await kubectl('scale', 'statefulset/talk', '--replicas=2');
   await expect(texts(page)).toHaveText([MARKUP, MARKUP]);
 
   await write('talk-0', 'a', 'echo step 1');
-  await write('talk-1', 'b', 'echo step 2');
+  await write('talk-1', 'b', String.raw`printf 'st\033[32mep\033[0m 2\n'`);
   await write('talk-0', 'a', 'echo step 3');
   await page.getByLabel('Filter').fill('STEP');
   const merged = ['talk-0/a step 1', 'talk-1/b step 2', 'talk-0/a step 3'];
@@ -65,5 +80,8 @@ test('a log resumes without duplicates, and continues after a restart', async ({
   await kubectl('exec', 'once', '--', 'touch', '/stop').catch(String);
   await expect(texts(page)).toHaveText(['same', 'same', 'bye', 'same', 'same']);
   await page.getByLabel('Previous instance').check();
+  await expect(texts(page)).toHaveText(['same', 'same', 'bye']);
+  await page.goto(`/ui/r/core/pods/once?namespace=${namespace}&tab=logs&container=main&previous=true`);
+  await expect(page.getByLabel('Container')).toHaveValue('main');
   await expect(texts(page)).toHaveText(['same', 'same', 'bye']);
 });

@@ -46,6 +46,22 @@ test('the terminal runs a shell in the chosen container', async ({page, namespac
   const processes = () => kubectl('exec', 'shell', '-c', 'first', '--', 'ps');
   expect(await processes()).toMatch(/ sh$/m);
 
+  await test.step('the shell survives other tabs, and leaving asks first', async () => {
+    await enter('kept=still');
+    const tabs = page.getByRole('navigation', {name: 'Tabs'});
+    await tabs.getByText('Logs').click();
+    await page.locator('.logs').getByLabel('Container').selectOption('bare');
+    // The guard of the fixtures declines to leave.
+    const question = page.waitForEvent('dialog');
+    await page.getByRole('navigation', {name: 'Main'}).getByRole('link', {name: 'Changes'}).click();
+    expect((await question).message()).toContain('The shell in shell will be closed');
+    await tabs.getByText('Terminal').click();
+    await input.focus();
+    await enter('echo $kept here');
+    await expect(screen).toContainText('still here');
+  });
+
+  page.once('dialog', dialog => void dialog.accept());
   await page.getByLabel('Container').selectOption('bare');
   await open.click();
   await expect(page.getByRole('alert')).toContainText('This container has no shell');

@@ -3,6 +3,8 @@ import type {Line} from './line';
 
 export const MAX_LINES = 5000;
 const MAX_CHARACTERS = 2_000_000;
+/** A span counts as this many characters, because it becomes an element. */
+const SPAN_CHARACTERS = 16;
 const RENDER_PERIOD = 150;
 
 /** The newest lines of all sources, in the order of their times. */
@@ -15,7 +17,7 @@ export class LineBuffer {
 
   add(line: Omit<Line, 'id'>): void {
     this.pending.push({...line, id: this.nextId++});
-    this.pendingCharacters += line.text.length;
+    this.pendingCharacters += sizeOf(line);
     // The timer alone is no bound: in a hidden tab, it may take a minute.
     if (this.pending.length > 2 * MAX_LINES || this.pendingCharacters > 2 * MAX_CHARACTERS) {
       this.pending = newest(this.pending);
@@ -35,8 +37,12 @@ export class LineBuffer {
   }
 }
 
+function sizeOf({text, spans}: Omit<Line, 'id'>): number {
+  return text.length + spans.length * SPAN_CHARACTERS;
+}
+
 function newest(lines: Line[]): Line[] {
   const sorted = lines.toSorted((a, b) => a.time === b.time ? a.id - b.id : a.time < b.time ? -1 : 1).slice(-MAX_LINES);
   let characters = 0;
-  return sorted.slice(sorted.findLastIndex(({text}) => (characters += text.length) > MAX_CHARACTERS) + 1);
+  return sorted.slice(sorted.findLastIndex(line => (characters += sizeOf(line)) > MAX_CHARACTERS) + 1);
 }

@@ -5,6 +5,7 @@ import {Cursor} from './Cursor';
 import {MAX_LINE_LENGTH, parse, type Origin} from './line';
 import {LineBuffer, MAX_LINES} from './LineBuffer';
 import type {Source} from './sources';
+import type {Style} from './style';
 
 export const MAX_SOURCES = 20;
 const FIRST_LINES = 1000;
@@ -94,13 +95,16 @@ export class LogFeed {
     }), {signal, accept: '*/*'});
     this.answered(reader, undefined);
     const isNew = cursor.resume();
+    let style: Style = {};
     for await (const batch of lines(response, MAX_LINE_LENGTH + 1)) {
-      for (const {time, text} of batch.map(parse)) {
+      for (const raw of batch) {
+        const {time, text, spans, style: next} = parse(raw, style);
+        style = next;
         if (!time) {
           throw new ApiError(500, text);
         }
         if (isNew(time)) {
-          this.buffer.add({time, text, origin});
+          this.buffer.add({time, text, spans, origin});
         }
       }
     }

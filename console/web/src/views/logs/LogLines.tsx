@@ -46,12 +46,16 @@ export function LogLines({lines, wraps, showsTimes, label, children}: Props): JS
   }
 
   function row(line: Line): JSX.Element {
-    const {id, time, text, origin} = line;
+    const {id, time, text, spans, origin} = line;
     const element = rows.get(line) ?? <div key={id} class="log-line">
       {showsTimes && <time dateTime={time} title={time}>{localTime(time)} </time>}
       {label(origin) && <span class={`log-source color-${origin.ordinal % COLORS}`}
         title={`${origin.pod}/${origin.container}`}>{label(origin)} </span>}
-      <span class="log-text">{text}</span>
+      <span class="log-text">
+        {text.slice(0, spans[0]?.start)}
+        {spans.map(({start, classes}, index) =>
+          <span key={start} class={classes}>{text.slice(start, spans[index + 1]?.start)}</span>)}
+      </span>
     </div>;
     rows.set(line, element);
     return element;

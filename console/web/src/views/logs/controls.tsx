@@ -8,13 +8,14 @@ interface Control {
 }
 
 export function useSwitch(name: string): boolean {
-  return useParameter(name)[0] !== '';
+  return !['', '0', 'false'].includes(useParameter(name)[0]);
 }
 
 export function Switch({name, label}: Control): JSX.Element {
-  const [value, set] = useParameter(name);
+  const [, set] = useParameter(name);
+  const isOn = useSwitch(name);
   return <label class="row">
-    <input type="checkbox" checked={value !== ''} onChange={event => set(event.currentTarget.checked ? '1' : '')} />
+    <input type="checkbox" checked={isOn} onChange={event => set(event.currentTarget.checked ? '1' : '')} />
     {label}
   </label>;
 }

@@ -1,7 +1,8 @@
 import '@xterm/xterm/css/xterm.css';
 import './terminal.css';
 import type {JSX} from 'preact';
-import {useEffect, useRef, useState} from 'preact/hooks';
+import {useEffect, useLayoutEffect, useRef, useState} from 'preact/hooks';
+import {unfinished} from '../../app/leaving';
 import {useParameter} from '../../app/location';
 import {Badge} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
@@ -22,12 +23,10 @@ function Terminal({object}: {object: Pod}): JSX.Element {
   const {name: pod, namespace, annotations} = object.metadata;
   const running = containersOf(object).filter(({state}) => state?.running).map(({name}) => name);
   const [chosen, choose] = useParameter('container');
-  // The default is kept, so that an open shell is not replaced when another container starts or exits.
-  const preferred = useRef<string | undefined>(undefined);
-  preferred.current ??= running.find(name => name === annotations?.[DEFAULT_CONTAINER]) ?? running[0];
-  const container = chosen || preferred.current;
-  const [requested, setRequested] = useState<{container: string}>();
-  const shell = requested?.container === container ? requested : undefined;
+  const [shell, setShell] = useState<{container: string}>();
+  // A shell keeps its container when another tab changes the URL, or another container starts.
+  const container = shell?.container
+    ?? (chosen || running.find(name => name === annotations?.[DEFAULT_CONTAINER]) || running[0]);
   const [state, setState] = useState<'connecting' | 'open' | Ending>('connecting');
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -36,7 +35,23 @@ function Terminal({object}: {object: Pod}): JSX.Element {
       return openScreen(element.current, {namespace, pod, ...shell}, setState);
     }
   }, [shell]);
-  useEffect(() => setRequested(last => last?.container === container ? last : undefined), [container]);
+  const isOpen = shell !== undefined && state === 'open';
+  useLayoutEffect(() => {
+    if (isOpen) {
+      const work = {loss: `The shell in ${pod} will be closed.`};
+      unfinished.add(work);
+      return () => void unfinished.delete(work);
+    }
+  }, [isOpen]);
+
+  function switchTo(select: HTMLSelectElement): void {
+    if (isOpen && !confirm(`Close the shell in the container ${shell.container}?`)) {
+      select.value = shell.container;
+    } else {
+      setShell(undefined);
+      choose(select.value);
+    }
+  }
 
   if (!container) {
     return <Empty title="No container is running">You can open a shell when one starts.</Empty>;
@@ -44,11 +59,11 @@ function Terminal({object}: {object: Pod}): JSX.Element {
   const ending = !shell || typeof state === 'string' ? undefined : state;
   return <div class="stack shell-session">
     <div class="row">
-      <select aria-label="Container" value={container} onChange={event => choose(event.currentTarget.value)}>
+      <select aria-label="Container" value={container} onChange={event => switchTo(event.currentTarget)}>
         {[...new Set([...running, container])].map(name => <option key={name} value={name}>{name}</option>)}
       </select>
       {ending || !shell
-        ? <button class="primary" onClick={() => setRequested({container})}>{shell ? 'New' : 'Open'} shell</button>
+        ? <button class="primary" onClick={() => setShell({container})}>{shell ? 'New' : 'Open'} shell</button>
         : <Badge tone={state === 'open' ? 'good' : 'neutral'}>{state === 'open' ? 'Connected' : 'Connecting…'}</Badge>}
       {shell && <span class="muted small">Press <kbd>Shift</kbd>+<kbd>Tab</kbd> to leave the terminal.</span>}
     </div>

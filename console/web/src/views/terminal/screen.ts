@@ -40,7 +40,8 @@ export function openScreen(
   terminal.onData(text => exec.write(new TextEncoder().encode(text)));
   terminal.onBinary(text => exec.write(Uint8Array.from(text, character => character.charCodeAt(0))));
   terminal.onResize(({cols, rows}) => exec.resize(cols, rows));
-  const sizes = new ResizeObserver(() => fit.fit());
+  // Behind another tab, the terminal keeps its size.
+  const sizes = new ResizeObserver(() => element.clientWidth > 0 && fit.fit());
   sizes.observe(element);
   const unsubscribe = theme.subscribe(() => terminal.options.theme = colors());
   return () => {
