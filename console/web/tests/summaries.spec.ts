@@ -61,6 +61,7 @@ test('usage is compared with requests and limits', async ({page, namespace, appl
   await page.goto(`/ui/r/apps/deployments/web?namespace=${namespace}`);
   await expect(rows(page, 'CPU and memory'))
     .toHaveText([/100m \(50% of request\)200mNone/, /96 MiB \(150% of request, 75% of limit\)64 MiB128 MiB/]);
+  await expect(rows(page, 'Pods').first()).toContainText(/50m 50% of request.*48 MiB 75% of limit/);
   await rows(page, 'Pods').locator('a.object').first().click();
   await expect(rows(page, 'CPU and memory')).toHaveText([/CPU50m/, /48 MiB.*32 MiB64 MiB/]);
 });

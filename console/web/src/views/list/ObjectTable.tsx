@@ -6,7 +6,7 @@ import type {Kind} from '../../api/types';
 import {useParameter} from '../../app/location';
 import {useDiagnosis, type Finding} from '../findings/findings';
 import {operationsFor} from '../object/actions/operations';
-import {useAddedColumns} from './addedColumns';
+import {useAddedColumns, type UsageCell} from './addedColumns';
 import {shownColumns, sorted, widthsOf} from './columns';
 import {RowMenu} from './RowMenu';
 import {RowTable} from './RowTable';
@@ -21,6 +21,7 @@ interface Props {
   scope: Selection;
   search?: string;
   wide?: boolean;
+  usageCell?: UsageCell;
   /** Shown when there are no rows. The dialog that has deleted the last ones stays open. */
   children: ComponentChildren;
 }
@@ -28,12 +29,12 @@ interface Props {
 const DIAGNOSIS_PERIOD = 10_000;
 
 /** The server's table with usage, findings, and actions on a row or a selection. */
-export function ObjectTable({kind, table, scope, search = '', wide, children}: Props): JSX.Element {
+export function ObjectTable({kind, table, scope, search = '', wide, usageCell, children}: Props): JSX.Element {
   const {namespace = ''} = scope;
   const isEvents = table.columns[0]?.name === 'Last Seen';
   const [chosenOrder, setOrder] = useParameter('sort');
   const order = chosenOrder || (isEvents ? 'Last Seen' : '');
-  const added = useAddedColumns(kind, scope);
+  const added = useAddedColumns(kind, scope, usageCell);
   const columns = useMemo(() => shownColumns(table.columns, added, {wide, namespace: kind.namespaced && !namespace}),
     [table.columns, added, wide, namespace]);
   const widths = useMemo(() => widthsOf(columns, table.rows), [columns, table.rows]);

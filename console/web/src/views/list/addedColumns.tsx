@@ -1,4 +1,5 @@
 // The columns that the console adds to those of the server.
+import type {JSX} from 'preact';
 import {useMemo} from 'preact/hooks';
 import {request} from '../../api/http';
 import type {Selection} from '../../api/live';
@@ -16,20 +17,23 @@ import type {Row} from './table';
 
 type Capacities = Map<string, Amounts | undefined>;
 
+/** Shows what a row uses in relation to what it may use. */
+export type UsageCell = (row: Row, field: keyof Usage, value: number) => JSX.Element | undefined;
+
 const MEASURES = [
   {name: 'CPU', field: 'cpu', format: cores, description: 'Current use. 1000m is one CPU.'},
   {name: 'Memory', field: 'memory', format: bytes, description: 'Current working set.'},
 ] as const;
 
-export function useAddedColumns(kind: Kind, scope: Selection): AddedColumn[] {
+export function useAddedColumns(kind: Kind, scope: Selection, usageCell?: UsageCell): AddedColumn[] {
   const id = idOf(kind);
   const usage = useMetrics(id === 'pods' || id === 'nodes' ? id : undefined, scope);
   const hasBars = id === 'nodes' && !!usage;
   const capacities = useLoad(async signal => hasBars ? await loadCapacities(kind, signal) : undefined,
     [hasBars && usage.size]).data;
   const claims = useLocalClaims(id === 'persistentvolumeclaims').data;
-  return useMemo(() => usage ? usageColumns(usage, hasBars ? capacities ?? new Map() : undefined)
-    : claims?.length ? [backupColumn(claims)] : [], [usage, capacities, claims]);
+  return useMemo(() => usage ? usageColumns(usage, hasBars ? capacities ?? new Map() : undefined, usageCell)
+    : claims?.length ? [backupColumn(claims)] : [], [usage, capacities, claims, usageCell]);
 }
 
 async function loadCapacities(nodes: Kind, signal: AbortSignal): Promise<Capacities> {
@@ -37,14 +41,16 @@ async function loadCapacities(nodes: Kind, signal: AbortSignal): Promise<Capacit
   return new Map(items?.map(({metadata, status}) => [metadata.name, status?.capacity]));
 }
 
-function usageColumns(usage: Map<string, Usage>, capacities?: Capacities): AddedColumn[] {
+function usageColumns(usage: Map<string, Usage>, capacities?: Capacities, cell?: UsageCell): AddedColumn[] {
   return MEASURES.map(({name, field, format, description}) => {
     const amountOf = (row: Row): number => usage.get(row.key)?.[field] ?? -1;
     const textOf = (row: Row): string => usage.has(row.key) ? format(amountOf(row)) : '<none>';
     return {
-      name, description, type: 'string', before: 'Age', width: capacities ? 15 : 8, amountOf, textOf,
-      render: row => capacities && usage.has(row.key) && <Meter label={name} value={amountOf(row)}
-        max={quantity(capacities.get(row.metadata.name)?.[field])}>{textOf(row)}</Meter>,
+      name, description, type: 'string', before: 'Age', width: capacities || cell ? 15 : 8, amountOf, textOf,
+      render: row => usage.has(row.key) && (!capacities ? cell?.(row, field, amountOf(row))
+        : <Meter label={name} value={amountOf(row)} max={quantity(capacities.get(row.metadata.name)?.[field])}>
+          {textOf(row)}
+        </Meter>),
     };
   });
 }

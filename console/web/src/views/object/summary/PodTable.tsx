@@ -9,11 +9,15 @@ import {ObjectTable} from '../../list/ObjectTable';
 import {podSelector} from '../../logs/selector';
 import {pairs, type Service} from '../fields';
 import type {ObjectTabProps} from '../props';
+import {useUsageCell} from './Usage';
 
 interface Props extends Selection {
   title?: string;
   absence: string;
 }
+
+/** Requests and limits are not in the server's table, so comparing usage with them loads the whole pods. */
+const COMPARED_MAX = 500;
 
 export function NodePods({object}: ObjectTabProps): JSX.Element {
   return <PodTable fieldSelector={`spec.nodeName=${object.metadata.name}`} absence="No pods are on this node" />;
@@ -35,9 +39,11 @@ export function PodTable({title = 'Pods', absence, ...selection}: Props): JSX.El
   const kind = kindOfResource('', 'pods');
   const mayList = useCan(kind && {verb: 'list', ...kind, namespace: selection.namespace});
   const live = useLiveTable(mayList ? kind : undefined, selection);
+  const isSmall = live.data?.complete && live.data.rows.length <= COMPARED_MAX;
+  const usageCell = useUsageCell(isSmall ? selection : undefined);
   return !kind || !mayList ? null : <Card title={title} flush>
-    <Async of={live}>{table =>
-      <ObjectTable kind={kind} table={table} scope={selection}><Empty title={absence} /></ObjectTable>}
-    </Async>
+    <Async of={live}>{table => <ObjectTable kind={kind} table={table} scope={selection} usageCell={usageCell}>
+      <Empty title={absence} />
+    </ObjectTable>}</Async>
   </Card>;
 }

@@ -1,9 +1,12 @@
 import type {JSX} from 'preact';
+import {useMemo} from 'preact/hooks';
+import type {Selection} from '../../../api/live';
 import {core} from '../../../api/paths';
 import {useMetrics, type Usage} from '../../../api/usage';
 import {count} from '../../../ui/format';
 import {Card} from '../../../ui/layout';
 import {Meter} from '../../../ui/Meter';
+import type {UsageCell} from '../../list/addedColumns';
 import {podSelector} from '../../logs/selector';
 import type {Pod} from '../fields';
 import type {ObjectTabProps} from '../props';
@@ -48,6 +51,21 @@ function Totals({pods, metrics}: {pods: Pod[]; metrics?: Map<string, Usage>}): J
         ];
       }} />
   </Card>;
+}
+
+/** For a table of pods: the share of the limit, or else of the request. */
+export function useUsageCell(selection: Selection | undefined): UsageCell | undefined {
+  const pods = useReadableList<Pod>(selection && core('pods'), selection)?.data;
+  return useMemo<UsageCell | undefined>(() => pods && ((row, resource, value) => {
+    const pod = pods.find(({metadata}) => metadata.uid === row.metadata.uid);
+    const limit = pod && limitOf([pod], resource);
+    const whole = limit || (pod && reserved(pod, 'requests', resource));
+    return !whole ? undefined : <>
+      {formatAmount(resource, value)} <span class="muted small share">
+        {percent(value, whole)} of {limit ? 'limit' : 'request'}
+      </span>
+    </>;
+  }), [pods]);
 }
 
 /** Only a limit gets a bar: using more than the request is not a problem. */
