@@ -57,7 +57,8 @@ test('a pod shows that no node enforces the fencing that it requests', async ({p
 test('a viewer sees the problems of their namespace as text, and no errors', async ({viewer, apply, kubectl}) => {
   await expect(viewer.getByRole('heading', {name: /^(No problems found|Everything) in /})).toBeVisible();
   await apply({...pendingPod, spec: {...pendingPod.spec, schedulerName: 'none'}});
-  const conditions = [{type: 'PodScheduled', status: 'False', reason: MARKUP, message: MARKUP}];
+  const message = `0/1 nodes are available: 1 node(s) had untolerated taint {${MARKUP}}.`;
+  const conditions = [{type: 'PodScheduled', status: 'False', reason: MARKUP, message}];
   await kubectl('patch', 'pod', 'stuck', '--subresource=status', '-p', JSON.stringify({status: {conditions}}));
   await expect(viewer.getByRole('heading', {name: '1 problem needs attention'})).toBeVisible();
   await expect(viewer.locator('.problem-cause')).toContainText(MARKUP);

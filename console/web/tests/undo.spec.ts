@@ -91,7 +91,7 @@ test('what goes with a namespace is attributed to who deleted that', async ({pag
   await kubectl(...ALICE, 'delete', 'namespace', namespace);
   await page.goto(`/ui/history?namespace=${namespace}`);
   await expect(changes(page, /Deleted\s*ConfigMap app/)).toContainText(`alice, along with Namespace ${namespace}`);
-  await expect(changes(page, /Deleted\s*Namespace/).first()).toContainText('alice');
+  await expect(changes(page, /Deleted\s*Namespace/)).toContainText('alice');
 
   await page.goto(`/ui/history?namespace=${namespace}&view=past&at=${at}`);
   await expect(page.getByRole('listitem').filter({hasText: 'ConfigMap app'}))

@@ -1,11 +1,13 @@
-import {useState} from 'preact/hooks';
+import {useEffect, useState} from 'preact/hooks';
 import {ApiError, request} from './http';
 import {useLoad, type Loaded} from './load';
 
 /** A server that hangs must not leave its last verdict on the page. */
 const TIMEOUT_SECONDS = 15;
+/** During an upgrade, the next request may reach a server that has the route. */
+const ABSENT_PERIOD = 30_000;
 
-/** Polls a route that not every server has. The data is null, and polling stops, once it responds with 404. */
+/** Polls a route that not every server has. The data is null while it responds with 404. */
 export function useOptionalRoute<T>(
   path: string | undefined, period: number,
   read = (url: string, signal: AbortSignal): Promise<T> => request<T>(url, {signal}),
@@ -14,7 +16,7 @@ export function useOptionalRoute<T>(
   const loaded = useLoad(async signal => {
     const timeout = AbortSignal.timeout(TIMEOUT_SECONDS * 1000);
     try {
-      return path && !isAbsent ? await read(path, AbortSignal.any([signal, timeout])) : undefined;
+      return path ? await read(path, AbortSignal.any([signal, timeout])) : undefined;
     } catch (cause) {
       if (timeout.aborted) {
         throw new ApiError(504, `The server has not responded within ${TIMEOUT_SECONDS} seconds.`);
@@ -22,9 +24,9 @@ export function useOptionalRoute<T>(
       if (!(cause instanceof ApiError && cause.status === 404)) {
         throw cause;
       }
-      setAbsent(true);
-      return undefined;
+      return null;
     }
-  }, [path, isAbsent], path && !isAbsent ? period : undefined);
-  return isAbsent ? {data: null} : loaded;
+  }, [path], !path ? undefined : isAbsent ? ABSENT_PERIOD : period);
+  useEffect(() => setAbsent(loaded.data === null), [loaded.data]);
+  return loaded;
 }

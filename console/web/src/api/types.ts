@@ -67,6 +67,8 @@ export interface Change extends Resource {
   subresource?: string;
   manager?: string;
   terminating?: boolean;
+  /** True for the update that began a deletion. */
+  deletionRequested?: boolean;
   /** The deletion of a namespace or an owner that this change follows from. */
   cause?: Change;
   /** In a past state, the later change that explains why the object differs now. */

@@ -19,8 +19,11 @@ const LOOKS = {summary: 'See details', logs: 'See logs', yaml: 'See YAML', why: 
 const RELATED_MAX = 3;
 
 export function FindingRows({findings, ...props}: Props & {findings: Finding[]}): JSX.Element {
-  return <>{findings.map(finding =>
-    <FindingRow key={`${objectKey(finding.object)} ${finding.code}`} finding={finding} {...props} />)}</>;
+  return <>{findings.map(finding => {
+    // A row keeps the focus while others come and go, and while the numbers in its cause change.
+    const ordinal = findings.filter(({object}) => isSameObject(object, finding.object)).indexOf(finding);
+    return <FindingRow key={`${objectKey(finding.object)} ${ordinal}`} finding={finding} {...props} />;
+  })}</>;
 }
 
 function FindingRow({finding, namespace, subject, onUndo}: Props & {finding: Finding}): JSX.Element {
@@ -37,7 +40,7 @@ function FindingRow({finding, namespace, subject, onUndo}: Props & {finding: Fin
       {related.length > 0 && <><dt>Related</dt><dd>
         {related.slice(0, RELATED_MAX).map((each, index) =>
           <>{index > 0 && ', '}<Link to={each} namespace={object.namespace} /></>)}
-        {related.length > RELATED_MAX && ` and ${related.length - RELATED_MAX} more`}
+        {related.length > RELATED_MAX && ` and ${related.length + (finding.relatedOmitted ?? 0) - RELATED_MAX} more`}
       </dd></>}
       {change && <><dt>Last change</dt><dd class="row">
         <span>

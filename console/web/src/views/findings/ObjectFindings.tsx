@@ -12,8 +12,8 @@ export function ObjectFindings({kind, object}: ObjectTabProps): JSX.Element {
   const subject = {...kind, namespace, name};
   const {data, error} = useDiagnosis(namespace, subject);
   const {onUndo, undoDialog} = useUndo();
-  // The banner reports a lost connection, and what the user may not do is hidden.
-  const isSilent = error instanceof ApiError && [0, 403].includes(error.status);
+  // The banner reports a lost connection. The server does not diagnose aggregated resources (400).
+  const isSilent = error instanceof ApiError && [0, 400, 403].includes(error.status);
   const failures = error && !isSilent ? [error.message] : data?.failed ?? [];
   return <>
     {!!data?.findings.length && <section class="card flush" aria-label="Diagnosis">

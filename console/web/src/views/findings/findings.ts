@@ -3,9 +3,9 @@ import {useOptionalRoute} from '../../api/optionalRoute';
 import {withQuery} from '../../api/paths';
 import type {Change} from '../../api/types';
 import type {Tone} from '../../ui/states';
+import type {Named} from '../history/queries';
 
 export type Reference = Pick<Change, 'group' | 'resource' | 'kind' | 'namespace' | 'name'>;
-type Named = Pick<Reference, 'group' | 'resource' | 'name'> & {namespace?: string};
 
 export interface Finding {
   code: string;
@@ -16,6 +16,7 @@ export interface Finding {
   since?: string;
   /** The affected pods, the missing ConfigMap, and the like. */
   related: Reference[];
+  relatedOmitted?: number;
   /** The page that shows the most about it. */
   look: {object: Reference; tab: 'summary' | 'logs' | 'yaml' | 'why'; container?: string; previous?: boolean};
   /** The last change before it began. */
@@ -35,9 +36,9 @@ export interface Diagnosis {
 }
 
 /** The findings of a namespace, or those that affect one object. The data is null if the server has no diagnosis. */
-export function useDiagnosis(namespace: string, object?: Named): Loaded<Diagnosis | null> {
+export function useDiagnosis(namespace: string, object?: Named, period = 3000): Loaded<Diagnosis | null> {
   const {group, resource, name} = object ?? {};
-  return useOptionalRoute(withQuery('/keelson/v1/findings', {namespace, group, resource, name}), 3000);
+  return useOptionalRoute(withQuery('/keelson/v1/findings', {namespace, group, resource, name}), period);
 }
 
 export function toneOfFinding({severity}: Finding): Tone {

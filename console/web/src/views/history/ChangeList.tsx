@@ -6,7 +6,7 @@ import {count} from '../../ui/format';
 import {Async, Empty, Notice} from '../../ui/states';
 import {UndoButton, useUndo} from '../undo/UndoButton';
 import {UserUndo} from '../undo/UserUndo';
-import {Operation, isByController, matches, objectKey} from './change';
+import {Operation, isByController, isCompletion, matches, objectKey} from './change';
 import {ChangeRow} from './ChangeRow';
 import {usePaged} from './paging';
 import {versionsOf, type Listing} from './queries';
@@ -51,7 +51,7 @@ export function ChangeList({changes, search}: {changes: Listing; search: string}
 
 /** What a controller deletes because of a person's request counts as that person's change. */
 function isRoutine(change: Change): boolean {
-  return isByController(change.cause ?? change);
+  return isByController(change.cause ?? change) || isCompletion(change);
 }
 
 function ChangeDiff({change}: {change: Change}): JSX.Element {

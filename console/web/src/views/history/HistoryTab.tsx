@@ -4,12 +4,10 @@ import {useLoad, useReload} from '../../api/load';
 import {apiPath} from '../../api/paths';
 import type {Change} from '../../api/types';
 import {here, navigate, useParameter} from '../../app/location';
-import {CodeEditor} from '../../editor/CodeEditor';
 import {Card} from '../../ui/layout';
 import {Empty, Notice} from '../../ui/states';
 import type {ObjectTabProps} from '../object/props';
 import {UndoButton, useUndo} from '../undo/UndoButton';
-import {useDraft} from '../yaml/draft';
 import {Author, Operation, Reach, When, WithHistory, revisionAndTime} from './change';
 import {usePaged} from './paging';
 import {versionsOf} from './queries';
@@ -21,10 +19,8 @@ export default function HistoryTab({kind, object}: ObjectTabProps): JSX.Element 
   const path = apiPath(kind, namespace, name);
   const loaded = useLoad(signal => versionsOf({...kind, namespace, name}, signal), [path]);
   useReload(resourceVersion, loaded.reload);
-  const unsaved = useDraft(path);
 
   return <div class="stack">
-    {unsaved && <Card title="Your unsaved text"><CodeEditor label="Unsaved text" value={unsaved.text} /></Card>}
     <WithHistory of={loaded}>{({items, more, since}) => <>
       {items.length === 0
         ? <Card><Empty title="No versions">

@@ -7,7 +7,7 @@ import {useParameter} from '../../app/location';
 import {count} from '../../ui/format';
 import {Badge} from '../../ui/layout';
 import {Async, Empty, Notice, type Tone} from '../../ui/states';
-import {clockTime, describe, isDeletion, matches, objectKey} from './change';
+import {clockTime, describe, matches, objectKey} from './change';
 import {ChangeRow, type Credit} from './ChangeRow';
 import {usePaged} from './paging';
 import {PRESENT, stateAt, type Listing} from './queries';
@@ -89,7 +89,7 @@ function isSameVersion(one: Change, other: Change): boolean {
 function creditOf({fate, shown}: Entry, creations: Map<string, Change>): Credit | null {
   if (fate === 'Deleted since' || fate === 'Changed since') {
     const {next} = shown;
-    return next ? {change: next, verb: isDeletion(next) ? 'deleted' : describe(next).verb} : null;
+    return next ? {change: next, verb: describe(next).verb} : null;
   }
   const change = fate === 'Added since' ? creations.get(shown.uid) ?? shown : shown;
   return {change, verb: change.operation === 'create' ? 'created' : 'last changed'};

@@ -37,8 +37,13 @@ export function isByController({user}: Change): boolean {
 }
 
 /** Whether the change requests or completes a deletion. */
-export function isDeletion({operation, terminating}: Change): boolean {
-  return operation === 'delete' || terminating === true;
+export function isDeletion({operation, deletionRequested}: Change): boolean {
+  return operation === 'delete' || deletionRequested === true;
+}
+
+/** Whether it only completes a deletion whose request is a change of its own. */
+export function isCompletion({cause, uid}: Change): boolean {
+  return cause?.uid === uid;
 }
 
 export function objectKey({group, resource, namespace, name}: Named): string {
@@ -66,7 +71,10 @@ export function When({change}: {change: Change}): JSX.Element | null {
   return change.operation === 'existing' ? null : <Age time={change.time} suffix=" ago" />;
 }
 
-export function describe({operation, subresource, terminating}: Change): Description {
+export function describe({operation, subresource, terminating, deletionRequested}: Change): Description {
+  if (deletionRequested) {
+    return OPERATIONS.delete;
+  }
   if (operation !== 'update') {
     return OPERATIONS[operation];
   }
@@ -90,7 +98,7 @@ export function Author({change}: {change: Change}): JSX.Element {
   return user
     ? <span class="author" title={user}>
       {shortName(user)}
-      {cause ? <span class="muted">, along with {cause.kind} {cause.name}</span>
+      {cause && !isCompletion(change) ? <span class="muted">, along with {cause.kind} {cause.name}</span>
         : manager && !isByController(change) && <span class="muted"> with {manager}</span>}
     </span>
     : <span class="muted">Author not recorded</span>;

@@ -6,7 +6,7 @@ import {objectLink} from '../../app/links';
 import {Age} from '../../ui/Age';
 import {Card} from '../../ui/layout';
 import {Async, Empty} from '../../ui/states';
-import {describe, shortName} from '../history/change';
+import {Author, describe} from '../history/change';
 import {KEPT, useRecentChanges} from './changes';
 
 export function RecentChanges({namespace}: {namespace: string}): JSX.Element | null {
@@ -30,8 +30,7 @@ export function RecentChanges({namespace}: {namespace: string}): JSX.Element | n
 function Changes({changes, namespace}: {changes: Change[]; namespace: string}): JSX.Element {
   return <ul class="overview-list">
     {changes.map(change => {
-      const {kind, name, cause} = change;
-      const {user = 'unknown'} = cause ?? change;
+      const {kind, name} = change;
       const {verb, tone} = describe(change);
       return <li key={`${change.revision} ${change.uid}`} class={`recent-change ${tone}`}>
         <span class="dot" />
@@ -40,9 +39,7 @@ function Changes({changes, namespace}: {changes: Change[]; namespace: string}): 
             {!namespace && change.namespace && `${change.namespace}/`}{name}</a>
         </span>
         <span class="muted small"><Age time={change.time} suffix=" ago" /></span>
-        <span class="muted small truncate" title={user}>
-          {verb} by <strong>{shortName(user)}</strong>{cause && `, along with ${cause.kind} ${cause.name}`}
-        </span>
+        <span class="muted small truncate">{verb} by <Author change={change} /></span>
       </li>;
     })}
   </ul>;

@@ -4,7 +4,7 @@ import type {Loaded} from '../../api/load';
 import {useOptionalRoute} from '../../api/optionalRoute';
 import {withQuery} from '../../api/paths';
 import type {Change} from '../../api/types';
-import {isByController} from '../history/change';
+import {isByController, isCompletion} from '../history/change';
 
 /** Each list has the newest first. */
 export interface Recent {
@@ -35,7 +35,7 @@ export function useRecentChanges(namespace: string): Loaded<Recent | null> {
     const {changes, forbidden} = page;
     known.newest = changes[0] ? Date.parse(changes[0].time) : known.newest;
     known.byPeople = merged(changes.filter(change => !isByController(change)), known.byPeople);
-    known.bySystem = merged(changes.filter(isByController), known.bySystem);
+    known.bySystem = merged(changes.filter(change => isByController(change) && !isCompletion(change)), known.bySystem);
     return {...known, forbidden};
   });
 }

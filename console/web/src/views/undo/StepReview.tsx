@@ -1,12 +1,13 @@
 import type {JSX} from 'preact';
 import {withQuery} from '../../api/paths';
 import type {KubeObject} from '../../api/types';
+import {mayLeave} from '../../app/leaving';
 import {navigate} from '../../app/location';
 import {toYaml} from '../../editor/yaml';
 import {Badge} from '../../ui/layout';
 import {Notice, type Tone} from '../../ui/states';
 import {Author, When, describe} from '../history/change';
-import {NEW_OBJECTS, discardDraft, draft} from '../yaml/draft';
+import {NEW_OBJECTS, draft} from '../yaml/draft';
 import {ObjectDiff} from '../yaml/ObjectDiff';
 import {Rejection, Warnings} from '../yaml/outcomes';
 import type {Step, Trial} from './plan';
@@ -58,7 +59,7 @@ export function StepReview({trial: {step, written, error}, isAlone, isChosen, on
 }
 
 function editAsNew(object: KubeObject): void {
-  if (discardDraft()) {
+  if (mayLeave()) {
     navigate(withQuery('/ui/create', {namespace: object.metadata.namespace}));
     draft.value = {subject: NEW_OBJECTS, text: toYaml(object)};
   }

@@ -4,6 +4,7 @@ import {apiPath, withQuery} from '../../api/paths';
 import type {Change, KubeObject} from '../../api/types';
 import {fromJson, isMapping} from '../../editor/yaml';
 import {isSameObject, type Reference} from '../findings/findings';
+import {remove} from '../object/actions/patch';
 import {fieldAt, isSame} from '../yaml/fields';
 import {write, type Written} from '../yaml/objects';
 
@@ -78,17 +79,15 @@ async function perform(goal: Goal, step: Step, dryRun: boolean, attempt = 1): Pr
 }
 
 async function submit({object, action, live, result}: Step, dryRun: boolean): Promise<Written | undefined> {
-  const path = apiPath(object, object.namespace, action === 'create' ? undefined : object.name);
-  if (action !== 'delete') {
-    return result && write(action === 'create' ? 'POST' : 'PUT', path, result, dryRun);
+  if (result) {
+    return action === 'create' ? write('POST', apiPath(object, object.namespace), result, dryRun)
+      : write('PUT', apiPath(object, object.namespace, object.name), result, dryRun);
   }
-  const body = {
-    apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background',
-    preconditions: {uid: live?.metadata.uid}, dryRun: dryRun ? ['All'] : undefined,
-  };
-  // An earlier step may have deleted its owner.
-  await send(path, {method: 'DELETE', body}).catch((cause: unknown) =>
-    cause instanceof ApiError && cause.status === 404 ? undefined : Promise.reject(cause));
+  if (live && action === 'delete') {
+    // An earlier step may have deleted its owner.
+    await remove(object, live, dryRun).catch((cause: unknown) =>
+      cause instanceof ApiError && cause.status === 404 ? undefined : Promise.reject(cause));
+  }
   return undefined;
 }
 
