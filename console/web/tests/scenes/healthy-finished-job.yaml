@@ -1,4 +1,5 @@
 finding: none
+settles: true
 await: [job/report, --for=condition=Complete]
 ---
 apiVersion: batch/v1

@@ -1,4 +1,5 @@
 finding: none
+settles: true
 await: [pod/web, --for=condition=Ready]
 ---
 apiVersion: v1

@@ -1,4 +1,5 @@
 finding: none
+settles: true
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -1,4 +1,5 @@
 finding: none
+settles: true
 ---
 apiVersion: batch/v1
 kind: CronJob

@@ -32,7 +32,7 @@ record ExaminedContainer(ExaminedPod in, Container spec, ContainerStatus status)
   }
 
   RestartPolicy restartPolicy() {
-    return spec.restartPolicy().flatMap(RestartPolicy::of).orElse(in.pod().spec().restartPolicy());
+    return spec.restartPolicy().map(RestartPolicy::of).orElse(in.pod().spec().restartPolicy());
   }
 
   /** Whether it has done its work, and will not run again. */

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodReferences;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
@@ -64,7 +65,7 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
   Instant unreadySince() {
     return pod.status().condition("Ready").flatMap(PodCondition::lastTransitionTime)
         .or(() -> pod.status().condition("PodScheduled").flatMap(PodCondition::lastTransitionTime))
-        .orElseGet(() -> Metadata.created(pod));
+        .orElseGet(() -> References.created(pod));
   }
 
   /** Ends a remedy that changes the pod's spec. */

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.batch.v1.CronJob;
 import dev.keelson.orchestrator.types.batch.v1.Job;
@@ -51,8 +52,10 @@ final class Jobs {
     if (refusal.isPresent()) {
       return List.of(refusal.get().finding(ref, template, facts));
     }
+    // A run that cannot start stays active, and reports the lack as an error.
     return Needs.lacking(Needs.toCreate(cronJob.namespace(), template), facts, "")
-        .map(lack -> lack.warning(ref, Phrases.where(ref)).pendingUntil(Metadata.created(cronJob).plus(Grace.APPLY)))
+        .filter(lack -> cronJob.status().active().isEmpty() || lack.code().equals(Needs.PULL_SECRET))
+        .map(lack -> lack.warning(ref, Phrases.where(ref)).pendingUntil(References.created(cronJob).plus(Grace.APPLY)))
         .toList();
   }
 
@@ -60,7 +63,7 @@ final class Jobs {
   private static boolean isSuperseded(Job job, Ref owner, Facts facts) {
     return owner.is(CronJob.TYPE) && facts.find(CronJob.TYPE, owner.namespace(), owner.name())
         .filter(cronJob -> !concerns(cronJob)
-            || cronJob.status().lastSuccessfulTime().filter(Metadata.created(job)::isBefore).isPresent())
+            || cronJob.status().lastSuccessfulTime().filter(References.created(job)::isBefore).isPresent())
         .isPresent();
   }
 
@@ -78,7 +81,7 @@ final class Jobs {
             .orElseGet(() -> Finding.error("JobFailed", owner, Phrases.quoting(start, failed.message()),
                 "Read its events; to keep the logs of failed pods, set restartPolicy: Never" + where)
                 .lookAt(Look.summary(ref)));
-    return finding.since(Metadata.created(job))
+    return finding.since(References.created(job))
         .relatedTo(failedPods(job, facts).map(pod -> Ref.of(Pod.TYPE, pod)).toList());
   }
 
@@ -103,7 +106,7 @@ final class Jobs {
         .map(pod -> PodCauses.failure(new ExaminedPod(pod, owner, facts)))
         .map(cause -> Finding.warning("JobRetrying", owner,
                 continued("The Job is retrying after " + failures + " failures", cause), cause.remedy())
-            .lookAt(cause.look()).suspecting(cause.suspects()).since(Metadata.created(job)).consequenceOf(owner));
+            .lookAt(cause.look()).suspecting(cause.suspects()).since(References.created(job)).consequenceOf(owner));
   }
 
   private static Optional<Finding> idle(Job job, Ref owner, Facts facts) {
@@ -112,14 +115,14 @@ final class Jobs {
       return Optional.empty();
     }
     var last = Stream.concat(status.startTime().stream(), pods(job, facts).map(Metadata::lastTransition))
-        .max(Comparator.naturalOrder()).orElseGet(() -> Metadata.created(job));
+        .max(Comparator.naturalOrder()).orElseGet(() -> References.created(job));
     return Optional.of(Finding.error("PodsMissing", owner, "Job " + job.name() + " is not finished, but runs no pods.",
             "Read its events, and check that its controller is running.")
         .since(last).pendingUntil(last.plus(status.failed() > 0 ? NEXT_ATTEMPT : Grace.UNEXPLAINED)));
   }
 
   private static Optional<Pod> lastFailedPod(Job job, Facts facts) {
-    return failedPods(job, facts).max(Comparator.comparing(Metadata::created));
+    return failedPods(job, facts).max(Comparator.comparing(References::created));
   }
 
   private static Stream<Pod> failedPods(Job job, Facts facts) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.core.v1.Event;
@@ -14,16 +15,12 @@ import java.util.stream.Stream;
 final class Metadata {
   private Metadata() {}
 
-  static Instant created(ApiObject object) {
-    return object.metadata().creationTimestamp().orElse(Instant.EPOCH);
-  }
-
   static Instant firstSeen(Event event) {
     return event.firstTimestamp().orElseGet(() -> lastSeen(event));
   }
 
   static Instant lastSeen(Event event) {
-    return event.lastTimestamp().orElseGet(() -> created(event));
+    return event.lastTimestamp().orElseGet(() -> References.created(event));
   }
 
   /** Of events within one second, the one that was written last. */
@@ -33,7 +30,7 @@ final class Metadata {
 
   static Instant lastTransition(Pod pod) {
     return pod.status().conditions().stream().flatMap(condition -> condition.lastTransitionTime().stream())
-        .max(Comparator.naturalOrder()).orElseGet(() -> created(pod));
+        .max(Comparator.naturalOrder()).orElseGet(() -> References.created(pod));
   }
 
   /** Absent, with an empty kind and name, if the object has none. */

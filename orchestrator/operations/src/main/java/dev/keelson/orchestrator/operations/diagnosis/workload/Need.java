@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.Secret;
@@ -50,8 +51,8 @@ record Need(String code, ObjectType<?> type, Ref object, List<String> keys, Stri
   Optional<Lack> lack(Facts facts, String reported) {
     boolean readable = facts.mayRead(type, object.namespace(), object.name());
     if (facts.isMissing(type, object.namespace(), object.name()) || (!readable && isReportedMissing(reported))) {
-      return Optional.of(
-          new Lack(code, object, object + ", which " + use + " refers to, does not exist", "Create " + object));
+      var fact = object + ", which " + use + " refers to, does not exist" + References.hint(facts, type, object);
+      return Optional.of(new Lack(code, object, fact, "Create " + object));
     }
     return keys.stream().filter(key -> readable ? lacksKey(facts, key)
             : reported.endsWith("key " + key + " in " + type.kind() + " " + object.namespace() + "/" + object.name()))

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.time.Duration;
@@ -17,13 +18,13 @@ final class Onset {
   private Onset() {}
 
   static Instant of(ExaminedPod examined) {
-    return breakdown(examined).or(() -> failedRollout(examined)).orElseGet(() -> Metadata.created(examined.pod()));
+    return breakdown(examined).or(() -> failedRollout(examined)).orElseGet(() -> References.created(examined.pod()));
   }
 
   /** When a pod stopped working. Empty if it never worked. */
   private static Optional<Instant> breakdown(ExaminedPod examined) {
     var pod = examined.pod();
-    var started = pod.status().startTime().orElseGet(() -> Metadata.created(pod));
+    var started = pod.status().startTime().orElseGet(() -> References.created(pod));
     var exited = examined.containers().stream().filter(each -> each.lastExit().isPresent() && !each.isComplete())
         .max(Comparator.comparing(ExaminedContainer::exitedAt));
     if (exited.isEmpty() || Crashes.hasRecovered(exited.get())) {
@@ -49,6 +50,6 @@ final class Onset {
         .flatMap(deployment -> deployment.status().condition("Progressing"))
         .filter(progress -> !progress.reason().equals("NewReplicaSetAvailable"))
         .flatMap(_ -> facts.find(ReplicaSet.TYPE, owner.namespace(), Metadata.controller(examined.pod()).name()))
-        .filter(set -> set.status().readyReplicas() == 0 && set.annotation(REUSED).isEmpty()).map(Metadata::created);
+        .filter(set -> set.status().readyReplicas() == 0 && set.annotation(REUSED).isEmpty()).map(References::created);
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;
@@ -64,7 +65,7 @@ public final class PodCauses {
     var reported = refusal.orElseGet(() -> Delays.lastStep(examined).message());
     return Needs.lacking(Needs.toStart(pod), examined.facts(), reported).map(lack -> {
       var finding = lack.error(examined.owner(), examined.where()).since(Onset.of(examined))
-          .pendingUntil(Metadata.created(pod).plus(Grace.APPLY));
+          .pendingUntil(References.created(pod).plus(Grace.APPLY));
       return hasReadyTwin(examined) ? lack.blamedFor(finding) : finding;
     }).toList();
   }
@@ -103,7 +104,7 @@ public final class PodCauses {
     // The node retries after ten seconds, so its message may be about an object that has been created since.
     var grace = waiting.reason().equals(CONFIG_ERROR) ? Grace.RETRY : Duration.ZERO;
     return Optional.of(
-        Crashes.cannotStart(container, message).pendingUntil(Metadata.created(container.in().pod()).plus(grace)));
+        Crashes.cannotStart(container, message).pendingUntil(References.created(container.in().pod()).plus(grace)));
   }
 
   /** For a pod in the phase Failed. */

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
@@ -107,7 +108,7 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
             workload.conditions().stream().flatMap(condition -> condition.lastTransitionTime().stream()),
             facts.events(workload.object()).stream().filter(event -> event.type().equals("Normal"))
                 .map(Metadata::lastSeen))
-        .flatMap(times -> times).max(Comparator.naturalOrder()).orElseGet(() -> Metadata.created(workload.object()));
+        .flatMap(times -> times).max(Comparator.naturalOrder()).orElseGet(() -> References.created(workload.object()));
   }
 
   private List<Pod> pods() {

@@ -108,7 +108,8 @@ final class WorkloadChecksTest {
         row("none", run, object("CronJob", "daily", "status: {lastSuccessfulTime: @60}")),
         row("none", run, object("CronJob", "daily", "spec: {suspend: true}")),
         row("WARNING MissingConfigMap CronJob .*", needy),
-        row("ERROR MissingConfigMap CronJob .*", needy, ownedBy("CronJob", "daily", web("Job", VOLUME, "active: 1")),
+        row("ERROR MissingConfigMap CronJob .*", needy.replaceFirst("spec", "status: {active: [{name: web}]}, spec"),
+            ownedBy("CronJob", "daily", web("Job", VOLUME, "active: 1")),
             ownedBy("Job", "web", pod("", VOLUME, "phase: Pending"))));
   }
 
