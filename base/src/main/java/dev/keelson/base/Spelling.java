@@ -32,7 +32,7 @@ public final class Spelling {
   }
 
   /** The number of characters that are missing, added, replaced, or swapped with their neighbour. */
-  private static int distance(String one, String other) {
+  public static int distance(String one, String other) {
     var beforeLast = new int[other.length() + 1];
     var last = new int[other.length() + 1];
     for (int j = 0; j <= other.length(); j++) {

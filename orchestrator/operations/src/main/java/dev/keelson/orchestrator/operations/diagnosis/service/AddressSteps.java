@@ -48,7 +48,7 @@ final class AddressSteps {
       return Step.of(title, State.BROKEN, "The load balancer has no address")
           .with(List.of(item("The cluster IP and the node ports do not need one.")))
           .remedy(type.isEmpty()
-              ? "Give the servers a --load-balancer-pool with a free address. The Service's events may give the cause."
+              ? "Give the servers a --load-balancer-pool with a free address, or use the type NodePort."
               : "Run the controller for the loadBalancerClass " + type + ", or recreate the Service without it.");
     }
     var ranges = texts(facts.spec().loadBalancerSourceRanges());

@@ -22,7 +22,7 @@ record Endpoint(String address, String node, List<Target> pods, List<Port> ports
         .filter(endpoints -> !endpoints.isEmpty()).findFirst().orElse(List.of());
   }
 
-  private static Stream<Endpoint> in(EndpointSlice slice) {
+  static Stream<Endpoint> in(EndpointSlice slice) {
     var ports = slice.ports().stream().map(Port::of).toList();
     return slice.endpoints().stream().map(entry -> {
       var conditions = entry.conditions();

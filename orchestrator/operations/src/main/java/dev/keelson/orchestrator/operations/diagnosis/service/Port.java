@@ -31,6 +31,12 @@ record Port(String name, Protocol protocol, int number) {
     return name.equals(wanted) && protocol == wantedProtocol;
   }
 
+  boolean isTargetOf(ServicePort port) {
+    var target = port.targetPort();
+    return protocol == of(port).protocol()
+        && (target.isText() ? name.equals(target.toString()) : number == target.intValue());
+  }
+
   @Override
   public String toString() {
     return number + "/" + protocol + (name.isEmpty() ? "" : " (" + name + ")");

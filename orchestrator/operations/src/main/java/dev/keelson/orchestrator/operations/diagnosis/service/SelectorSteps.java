@@ -8,14 +8,14 @@ import dev.keelson.orchestrator.operations.diagnosis.service.Step.Item;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
-import dev.keelson.orchestrator.selector.Requirement;
+import dev.keelson.orchestrator.status.Remedy.Target;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodIP;
 import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +38,8 @@ final class SelectorSteps {
     var selector = LabelSelector.ofLabels(facts.spec().selector());
     var live = facts.pods().get().stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
     var matching = live.stream().filter(pod -> selector.matches(pod.metadata().labels())).toList();
-    var misses = live.stream().flatMap(pod -> nearMiss(selector, pod, matching.isEmpty()).stream()).toList();
+    // Beside pods that have a selector's only label, the others just belong to other applications.
+    var misses = matching.isEmpty() || selector.requirements().size() > 1 ? nearMisses(facts, live) : List.<Item>of();
     if (matching.isEmpty()) {
       return List.of(Step.of(SELECTOR, State.BROKEN, "No pod matches the selector " + selector).with(misses)
           .remedy("Correct the selector, or start pods with these labels in " + facts.namespace().name() + ".",
@@ -53,29 +54,15 @@ final class SelectorSteps {
     return "has " + pod.status().podIPs().stream().map(PodIP::ip).findFirst().orElse("no address yet");
   }
 
-  /**
-   * A pod that fails one requirement. For a selector with a single requirement, that is every other pod; so one counts
-   * only if nothing matches, and if it has the key, or the value under another key.
-   */
-  private static Optional<Item> nearMiss(LabelSelector selector, Pod pod, boolean nothingMatches) {
-    var unmet = selector.requirements().stream()
-        .filter(each -> !new LabelSelector(List.of(each)).matches(pod.metadata().labels())).toList();
-    if (unmet.size() != 1) {
-      return Optional.empty();
-    }
-    var similar = similar(unmet.getFirst(), pod.metadata().labels());
-    if (selector.requirements().size() == 1 && (!nothingMatches || similar.isEmpty())) {
-      return Optional.empty();
-    }
-    return Optional.of(item("nearly matches: it "
-        + similar.map(label -> "has " + label + " instead of ").orElse("lacks ") + unmet.getFirst(),
-        target("Pod", pod)));
-  }
-
-  private static Optional<String> similar(Requirement wanted, Map<String, String> labels) {
-    return labels.containsKey(wanted.key()) ? Optional.of(wanted.key() + "=" + labels.get(wanted.key()))
-        : labels.entrySet().stream().filter(label -> wanted.values().contains(label.getValue())).findFirst()
-            .map(label -> label.getKey() + "=" + label.getValue());
+  /** If no pod is a likely candidate, the labels that do exist are the best hint. */
+  private static List<Item> nearMisses(ServiceFacts facts, List<Pod> pods) {
+    var labels = new HashMap<String, Map<String, String>>();
+    pods.forEach(pod -> labels.put(pod.name(), pod.metadata().labels()));
+    var misses = NearMiss.among(facts.spec().selector(), labels);
+    return misses.stream().filter(miss -> miss.likely() || !misses.getFirst().likely())
+        .map(miss -> item((miss.likely() ? "nearly matches: it " : "") + miss.difference()
+            + (miss.others() == 0 ? "" : ", like " + count(miss.others(), "other pod")),
+            new Target("Pod", facts.namespace().name(), miss.pod()))).toList();
   }
 
   private static Step targetPorts(ServiceFacts facts, List<Pod> pods) {
@@ -89,13 +76,11 @@ final class SelectorSteps {
         .with(steps.stream().map(step -> item(step.summary())).toList());
   }
 
-  private static Step targetPort(ServiceFacts facts, ServicePort port, List<List<Port>> declared) {
+  static Step targetPort(ServiceFacts facts, ServicePort port, List<List<Port>> declared) {
     var target = port.targetPort();
     var protocol = Port.of(port).protocol();
     var wanted = target + "/" + protocol;
-    long having = declared.stream().filter(ports -> ports.stream().anyMatch(each -> target.isText()
-        ? each.isNamed(target.toString(), protocol)
-        : each.number() == target.intValue() && each.protocol() == protocol)).count();
+    long having = declared.stream().filter(ports -> ports.stream().anyMatch(each -> each.isTargetOf(port))).count();
     if (having == declared.size()) {
       return Step.of(PORTS, State.FINE, "The pods declare port " + wanted);
     }

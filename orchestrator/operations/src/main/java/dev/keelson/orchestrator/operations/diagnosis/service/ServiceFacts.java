@@ -48,6 +48,12 @@ public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<L
             pod.namespace().equals(home.name()) ? home : namespace(client, pod.namespace()))));
   }
 
+  /** For the steps that need only the Service. */
+  static ServiceFacts of(Service service) {
+    return new ServiceFacts(service, Optional.empty(), Optional.empty(),
+        new NamespaceFacts(service.namespace(), Optional.empty(), Optional.empty()), Optional.empty());
+  }
+
   private static NamespaceFacts namespace(ApiClient client, String name) {
     return new NamespaceFacts(name,
         ifAllowed(() -> client.get(Namespace.TYPE, ObjectKey.of(name)).metadata().labels()),

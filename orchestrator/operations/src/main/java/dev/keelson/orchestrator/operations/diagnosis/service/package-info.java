@@ -3,7 +3,9 @@
  * sent.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.operations.diagnosis.service.PacketPath}, a pure function of {@link
- * dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts}. No state.
+ * dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts}. {@link
+ * dev.keelson.orchestrator.operations.diagnosis.service.ServiceChecks} reports broken steps and Ingresses as findings.
+ * No state.
  *
  * <p>Must not know: HTTP, or the rules that nodes write.
  */

@@ -83,6 +83,21 @@ final class PacketPathTest {
   }
 
   @Test
+  void near_misses_are_grouped_and_ranked_and_leave_out_other_applications() {
+    spec("selector: {app: web1}");
+    var pods = new ArrayList<Pod>();
+    for (var app : "api auth cart db email gateway ledger mail orders queue search web1-old web web".split(" ", -1)) {
+      var pod = pod("shop", app, "10.1.0.2", "n1");
+      pod.editMetadata().setName("pod-" + pods.size());
+      pods.add(pod);
+    }
+    var facts = new ServiceFacts(Service.of(service), Optional.of(pods), Optional.empty(), shop(), source);
+    assertEquals(List.of("nearly matches: it has app=web instead of app=web1, like 1 other pod",
+        "nearly matches: it has app=web1-old instead of app=web1"),
+        SelectorSteps.of(facts).getFirst().items().stream().map(Item::text).toList());
+  }
+
+  @Test
   void target_ports_are_compared_with_those_of_the_pods() {
     spec("ports: [{port: 80, targetPort: 80}]");
     assertEquals("WARNING The target port is 80/TCP, but the pods declare 8080/TCP (http)", verdict());

@@ -1,0 +1,84 @@
+package dev.keelson.orchestrator.operations.diagnosis.service;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Decides whether it is a mistake that a Service selects no pod. */
+record EmptySelection(Service service, Facts facts) {
+  private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
+  Optional<Finding> finding() {
+    if (hasWorkload()) {
+      return Optional.empty();
+    }
+    var self = Ref.of(Service.TYPE, service);
+    var pods = facts.labels(Pod.TYPE, service.namespace()).orElse(Map.of());
+    var miss = NearMiss.among(service.spec().selector(), pods).stream().findFirst().filter(NearMiss::likely);
+    var meant = miss.map(each -> Ref.of(Pod.TYPE, service.namespace(), each.pod())).stream().toList();
+    return Optional.of(Finding.error("ServiceWithoutPods", self, "No pod matches the selector " + selector()
+                + miss.map(each -> "; pod " + each.pod() + " " + each.difference()).orElse("") + ".",
+            "Correct the selector, or start pods with these labels.")
+        .lookAt(Look.why(self)).relatedTo(meant).suspecting(meant).suspecting(deleted())
+        .suspecting(ServiceChecks.deployments(service, facts)).pendingUntil(References.due(service)));
+  }
+
+  private LabelSelector selector() {
+    return LabelSelector.ofLabels(service.spec().selector());
+  }
+
+  /** A workload whose pods would match either wants none now, or has its own finding. */
+  private boolean hasWorkload() {
+    return any(Deployment.TYPE, each -> selects(each.spec().template()))
+        || any(StatefulSet.TYPE, each -> selects(each.spec().template()) || selectsStoppedMember(each))
+        || any(DaemonSet.TYPE, each -> selects(each.spec().template()))
+        || any(CronJob.TYPE, each -> selects(each.spec().jobTemplate().spec().template()))
+        || any(Job.TYPE, each -> selects(each.spec().template()))
+        || any(ReplicationController.TYPE, each -> selects(each.spec().template()))
+        || any(ReplicaSet.TYPE, each -> selects(each.spec().template())
+            && !facts.topOwner(ReplicaSet.TYPE, each).is(Deployment.TYPE));
+  }
+
+  /** The workload usually has the name of its Service, which saves reading all others. */
+  private <T extends ApiObject> boolean any(ObjectType<T> type, Predicate<T> test) {
+    return facts.find(type, service.namespace(), service.name()).filter(test).isPresent()
+        || facts.list(type, service.namespace()).orElse(List.of()).stream().anyMatch(test);
+  }
+
+  private boolean selects(PodTemplateSpec template) {
+    return selector().matches(template.metadata().labels());
+  }
+
+  private boolean selectsStoppedMember(StatefulSet set) {
+    return set.spec().replicas().orElse(1) == 0
+        && service.spec().selector().getOrZero(POD_NAME).startsWith(set.name() + "-");
+  }
+
+  /** The likely names of a deleted workload. The history has a change only for one that did exist. */
+  private List<Ref> deleted() {
+    return Stream.concat(Stream.of(service.name()), service.spec().selector().values().stream())
+        .flatMap(name -> Stream.<ObjectType<?>>of(Deployment.TYPE, StatefulSet.TYPE, DaemonSet.TYPE, Pod.TYPE)
+            .filter(type -> !name.isEmpty() && facts.isMissing(type, service.namespace(), name))
+            .map(type -> Ref.of(type, service.namespace(), name))).toList();
+  }
+}
