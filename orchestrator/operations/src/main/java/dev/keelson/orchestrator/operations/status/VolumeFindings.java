@@ -37,7 +37,7 @@ public final class VolumeFindings implements Topic {
     }
   }
 
-  private static Optional<Instant> newest(BackupRecord backups) {
+  public static Optional<Instant> newest(BackupRecord backups) {
     try {
       return backups.copies().stream().findFirst().map(copy -> Instant.parse(copy.time()));
     } catch (DateTimeException _) {

@@ -115,7 +115,7 @@ public record Catalog(ApiClient client) {
     return map;
   }
 
-  private static BackupRecord read(ConfigMap map) {
+  public static BackupRecord read(ConfigMap map) {
     try {
       return RecordJson.parse(map.data().getOrZero(RECORD), BackupRecord.class);
     } catch (IllegalArgumentException malformed) {
@@ -123,7 +123,7 @@ public record Catalog(ApiClient client) {
     }
   }
 
-  private static ObjectKey key(String volume) {
+  public static ObjectKey key(String volume) {
     return new ObjectKey(NAMESPACE, "keelson-volume-" + volume);
   }
 }

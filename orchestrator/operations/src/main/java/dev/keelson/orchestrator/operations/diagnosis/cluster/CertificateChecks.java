@@ -1,0 +1,75 @@
+package dev.keelson.orchestrator.operations.diagnosis.cluster;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Certificates in TLS Secrets and CA bundles that have expired, or will soon. */
+final class CertificateChecks {
+  private static final String KEY = "tls.crt";
+  private static final Duration AHEAD_MAX = Duration.ofDays(30);
+  /** Issuers renew when a third of the lifetime is left, so with a sixth the renewal is overdue. */
+  private static final int LIFETIME_PARTS = 6;
+
+  private CertificateChecks() {}
+
+  static List<Check<?>> all() {
+    return List.of(new Check<>(Secret.TYPE, secret -> secret.type().equals("kubernetes.io/tls") && !secret.isDeleting(),
+        (secret, facts) -> ofSecret(secret, facts.now()).stream().toList()));
+  }
+
+  /** Only the first certificate counts: clients may not need an expired one further up the chain. */
+  private static Optional<Finding> ofSecret(Secret secret, Instant now) {
+    var pem = secret.data().getOrZero(KEY);
+    return pem.length == 0 ? Optional.empty() // a placeholder that an issuer fills
+        : judge(Ref.of(Secret.TYPE, secret), KEY, parse(pem).findFirst(), now);
+  }
+
+  /** A bundle keeps the old CA during a rotation, so the one that lasts longest counts. */
+  static Optional<Finding> ofBundle(Ref object, byte[] pem, Instant now) {
+    return pem.length == 0 ? Optional.empty()
+        : judge(object, "caBundle", parse(pem).max(Comparator.comparing(CertificateChecks::end)), now);
+  }
+
+  private static Optional<Finding> judge(Ref object, String field, Optional<X509Certificate> found, Instant now) {
+    if (found.isEmpty()) {
+      return Optional.of(Finding.warning("CertificateInvalid", object, "Its " + field + " is not a PEM certificate.",
+          "Replace it with a certificate in PEM format, encoded in base64 once."));
+    }
+    var certificate = found.get();
+    var end = end(certificate);
+    var subject = certificate.getSubjectX500Principal().getName();
+    var name = "The certificate " + (subject.isEmpty() ? "" : subject + " ") + "in " + field;
+    var remedy = "Renew the certificate and replace " + field + ", or check the controller that should do so.";
+    if (now.isAfter(end)) {
+      return Optional.of(Finding.error("CertificateExpired", object, name + " expired at " + end + ".", remedy)
+          .since(end).withoutSuspects());
+    }
+    var ahead = Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(LIFETIME_PARTS);
+    return now.isBefore(end.minus(ahead)) || now.isBefore(end.minus(AHEAD_MAX)) ? Optional.empty() : Optional.of(
+        Finding.warning("CertificateExpiring", object, name + " expires at " + end + ".", remedy).withoutSuspects());
+  }
+
+  private static Instant end(X509Certificate certificate) {
+    return certificate.getNotAfter().toInstant();
+  }
+
+  private static Stream<X509Certificate> parse(byte[] pem) {
+    try {
+      return Certificates.parse(new String(pem, StandardCharsets.UTF_8), "").stream();
+    } catch (IOException | IllegalArgumentException _) {
+      return Stream.empty();
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package dev.keelson.orchestrator.operations.diagnosis.cluster;
+
+import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The checks of this package. */
+public final class ClusterChecks {
+  private ClusterChecks() {}
+
+  public static List<Check<?>> all() {
+    return Stream.of(NodeChecks.all(), ExtensionChecks.all(), ClaimChecks.all(), LocalVolumeChecks.all(),
+        QuotaChecks.all(), AutoscalerChecks.all(), CertificateChecks.all(), DeletionChecks.all())
+        .<Check<?>>flatMap(List::stream).toList();
+  }
+
+  /** The check for stuck finalizers, which {@link #all} has only for common kinds. */
+  public static <T extends ApiObject> Check<T> ofAnyKind(ObjectType<T> type) {
+    return DeletionChecks.of(type);
+  }
+}
