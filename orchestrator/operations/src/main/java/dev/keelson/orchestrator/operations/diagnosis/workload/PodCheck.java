@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.pod.Containers;
+import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
@@ -27,8 +28,9 @@ final class PodCheck {
 
   static List<Finding> examine(Pod pod, Facts facts) {
     if (pod.isDeleting()) {
-      // Finalizers have their own check, for all kinds.
-      return pod.metadata().finalizers().isEmpty() ? terminating(pod, facts) : List.of();
+      // Once the node is done, only finalizers remain, which have their own check.
+      boolean finalizing = !pod.metadata().finalizers().isEmpty() && PodPhases.isForceDeleted(pod);
+      return finalizing ? List.of() : terminating(pod, facts);
     }
     if (pod.status().phase() == PodPhase.FAILED && hasWorkload(pod)) {
       return replaced(pod, facts);

@@ -165,6 +165,9 @@ final class PodCheckTest {
         row("pending", aged(60, pod("", "", CREATING))),
         row("ERROR PodNotReady .* gate lb.", pod("", "readinessGates: [{conditionType: lb}]", "phase: Running")),
         row("ERROR PodNotReady .*", pod("", "", "phase: Running")),
+        row("none", pod("", "", CREATING).replace("creationTime", "finalizers: [f], deletionTime")),
+        row("WARNING PodStuckTerminating .*", pod("", "", CREATING)
+            .replace("creationTime", "finalizers: [f], deletionGracePeriodSeconds: 30, deletionTime")),
         row("WARNING PodStuckTerminating .*", pod("", "", CREATING).replace("creationTime", "deletionTime")));
   }
 
