@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.history;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.history.HistoryLog.Entry;
@@ -60,6 +62,16 @@ public final class RecordedObjects {
 
   public Instant incompleteBefore() {
     return trimmer.incompleteBefore();
+  }
+
+  public Instant now() {
+    return requireNonNull(now.get());
+  }
+
+  /** Marks the history as complete from now on, as a server does when it starts. */
+  public Instant begin() {
+    log.begin(now().toEpochMilli());
+    return now();
   }
 
   public void pass(Duration time) {

@@ -124,7 +124,7 @@ final class AuditTest {
   @Test
   void rules_for_resources_also_match_other_routes_to_their_objects() throws Exception {
     var history = "GET /keelson/v1/history/";
-    for (var route : List.of("versions", "object")) {
+    for (var route : List.of("versions", "object", "undo", "restore")) {
       api.send(route, "alice", history + route + "?resource=secrets&namespace=other&name=s&revision=1", "");
       assertEquals("get", last(route).path("verb").asText());
       assertEquals(Yaml.node("{resource: secrets, namespace: other, name: s}"), last(route).path("objectRef"));

@@ -112,7 +112,78 @@ final class HistoryTest {
     assertEquals(2, admin(HISTORY + "versions" + object, "").path("versions").size());
     assertEquals(0, json("bob", HISTORY + "versions" + object, "").path("versions").size());
     assertEquals(0, json("bob", HISTORY + "changes?namespace=reused", "").path("changes").size());
-    assertEquals(404, api.send("x", "bob", HISTORY + "object" + object + "&revision=" + revision.asText(), ""));
+    for (var route : List.of("object", "undo", "restore")) {
+      assertEquals(404, api.send("x", "bob", HISTORY + route + object + "&revision=" + revision.asText(), ""));
+    }
+    assertEquals(404, api.send("x", "bob", HISTORY + "undo" + object, ""));
+    assertEquals(0, json("bob", HISTORY + "undo?namespace=reused&user=alice&seconds=600", "").path("steps").size());
+    assertTrue(admin(HISTORY + "undo" + object, "").at("/steps/0/warnings/0").asText().contains("earlier namespace"));
+
+    admin("PATCH " + RBAC + "reused/roles/bob", "{rules: [{apiGroups: [''], resources: [namespaces], verbs: [get]}]}");
+    await("bob", "GET " + path);
+    var changes = HISTORY + "changes?namespace=reused";
+    assertEquals(List.of("create Namespace"), cells(json("bob", changes, "").path("changes"), "operation", "kind"));
+    assertTrue(cells(admin(changes, "").path("changes"), "operation", "kind").contains("delete Namespace"));
+  }
+
+  @Test
+  void a_forbidden_namespace_differs_from_one_without_changes() throws Exception {
+    var path = namespace("quiet");
+    var changes = HISTORY + "changes?namespace=quiet";
+    assertTrue(json("bob", changes, "").path("forbidden").asBoolean());
+    assertEquals(403, api.send("x", "bob", HISTORY + "undo?namespace=quiet&user=alice&seconds=60", ""));
+    grant("quiet", "{apiGroups: [''], resources: [pods], verbs: [list]}", "GET " + path + "/pods");
+    assertFalse(json("bob", changes, "").has("forbidden"));
+  }
+
+  @Test
+  void the_api_accepts_the_plan_that_undoes_the_changes_of_one_user() throws Exception {
+    var path = namespace("undone");
+    var deployments = "/apis/apps/v1/namespaces/undone/deployments";
+    admin("POST " + deployments, """
+        {metadata: {name: web}, spec: {selector: {matchLabels: {a: b}},
+          template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}""");
+    admin("POST " + path + "/services", "{metadata: {name: front}, spec: {ports: [{port: 80}]}}");
+    grant("undone", "{apiGroups: ['*'], resources: ['*'], verbs: ['*']}", "GET " + deployments);
+    json("bob", "POST " + path + "/configmaps", "{metadata: {name: extra}}");
+    json("bob", "PATCH " + deployments + "/web/scale", "{spec: {replicas: 5}}");
+    admin("PATCH " + deployments + "/web", "{spec: {minReadySeconds: 7}}");
+    json("bob", "PATCH " + deployments + "/web", "{spec: {paused: true}}");
+    json("bob", "DELETE " + path + "/services/front", "");
+
+    var undo = HISTORY + "undo?namespace=undone&user=bob&seconds=600";
+    var steps = admin(undo, "").path("steps");
+    assertEquals(List.of("create", "update", "delete"), steps.findValuesAsText("action"));
+    assertEquals("[[], [], []]", steps.findValues("conflicts").toString());
+    admin("POST " + path + "/services", steps.at("/0/result").toString());
+    var spec = admin("PUT " + deployments + "/web", steps.at("/1/result").toString()).path("spec");
+    assertEquals("1 7 false",
+        spec.path("replicas") + " " + spec.path("minReadySeconds") + " " + spec.path("paused").asBoolean());
+    var dryRun = "{dryRun: [All], preconditions: {uid: " + steps.at("/2/live/metadata/uid") + "}}";
+    admin("DELETE " + path + "/configmaps/extra", dryRun);
+
+    admin("PATCH " + path + "/configmaps/extra", "{data: {k: v}}");
+    var again = admin(undo, "").path("steps");
+    assertEquals(List.of("delete", "none", "none"), again.findValuesAsText("action"));
+    assertEquals("It was changed after its creation, by alice.", again.at("/0/conflicts/0").asText());
+  }
+
+  @Test
+  void a_plan_needs_get_on_each_object_and_is_not_in_the_audit_log() throws Exception {
+    var secrets = namespace("planned") + "/secrets";
+    var created = admin("POST " + secrets, "{metadata: {name: db}, data: {k: b25l}}");
+    admin("PATCH " + secrets + "/db", "{data: {k: dHdv}}");
+    grant("planned", "{apiGroups: [''], resources: [secrets], verbs: [list]}", "GET " + secrets);
+    var object = "?resource=secrets&namespace=planned&name=db";
+    var queries = List.of("undo" + object, "undo?namespace=planned&user=alice&seconds=600",
+        "restore" + object + "&revision=" + created.at("/metadata/resourceVersion").asText());
+    for (var query : queries) {
+      assertEquals(403, api.send("x", "bob", HISTORY + query, ""), query);
+      var id = "plan-" + queries.indexOf(query);
+      assertTrue(api.send(api.request(id, "alice", HISTORY + query, "")).body().contains("dHdv"), query);
+      assertFalse(api.awaitComplete(id).toString().contains("dHdv"), query);
+    }
+    assertEquals("b25l", admin(HISTORY + queries.getLast(), "").at("/steps/0/result/data/k").asText());
   }
 
   @Test
@@ -131,7 +202,8 @@ final class HistoryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"changes", "state?time=2999-01-01T00:00:00Z", "versions?resource=nodes&name=n",
-      "object?resource=nodes&name=n&revision=1"})
+      "object?resource=nodes&name=n&revision=1", "undo?resource=nodes&name=n",
+      "restore?resource=nodes&name=n&revision=1"})
   void nodes_are_refused(String query) throws Exception {
     var response = api.send(api.request("x", "alice", HISTORY + query, "")
         .header("Impersonate-User", "system:node:n").header("Impersonate-Group", "system:nodes"));
@@ -151,13 +223,17 @@ final class HistoryTest {
     admin("PATCH " + boats + "/b", "{spec: {length: 2.5}}");
     var versions = admin(HISTORY + "versions?group=example.com&resource=boats&name=b", "").path("versions");
     assertEquals(List.of("update Boat", "create Boat"), cells(versions, "operation", "kind"));
+    var undone = admin(HISTORY + "undo?group=example.com&resource=boats&name=b", "").at("/steps/0/result");
+    assertEquals(1, admin("PUT " + boats + "/b", undone.toString()).at("/spec/length").asInt());
   }
 
   @ParameterizedTest
   @CsvSource({"versions?name=a, resource is required", "state?time=noon, RFC 3339", "changes?limit=0, at least 1",
       "versions?resource=pods&name=a, are namespaced", "versions?resource=nodes&namespace=a&name=a, cluster-scoped",
       "changes?seconds=0, at least 1", "changes?seconds=1&since=2026-01-01T00:00:00Z, cannot be combined",
-      "changes?namespace=a/b, slash"})
+      "changes?namespace=a/b, slash", "undo?namespace=a&user=bob, since or seconds",
+      "undo?user=bob&seconds=1, parameters namespace", "undo?user=bob&name=a, cannot be combined",
+      "restore?resource=nodes&name=a, revision is required"})
   void a_wrong_query_is_explained(String query, String cause) throws Exception {
     var response = api.send(api.request("x", "alice", HISTORY + query, ""));
     assertEquals(400, response.statusCode());

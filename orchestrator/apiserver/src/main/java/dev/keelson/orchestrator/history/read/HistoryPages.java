@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The routes of the history. Each checks the user's permissions itself. Any thread. */
 public final class HistoryPages {
@@ -69,14 +71,41 @@ public final class HistoryPages {
     if (limit < 1) {
       throw Refusals.badRequest("the parameter limit must be at least 1");
     }
-    answer(call, query ->
-        list("changes", query.changes(namespace, since, (int) Math.min(limit, HistoryQuery.VERSIONS_MAX))));
+    answer(call, query -> list("changes", query, namespace,
+        query.changes(namespace, since, (int) Math.min(limit, HistoryQuery.VERSIONS_MAX))));
   }
 
   public void state(ApiCall call) {
     var namespace = segment(call.query(), "namespace");
     long time = millis(call.query(), "time").orElseThrow(() -> missing("time"));
-    answer(call, query -> list("objects", query.state(namespace, time, settings::covers)));
+    answer(call, query -> list("objects", query, namespace, query.state(namespace, time, settings::covers)));
+  }
+
+  /** Plans to undo one change of an object, or all changes of a user in a namespace. Writes nothing. */
+  public void undo(ApiCall call) {
+    var asked = call.query();
+    if (!hasAny(asked, "user", "since", "seconds")) {
+      var object = objectName(asked);
+      var revision = asked.number("revision");
+      answer(call, query -> plan(List.of(query.undo().ofChange(object, revision))));
+      return;
+    }
+    if (hasAny(asked, "group", "resource", "name", "revision")) {
+      throw Refusals.badRequest("the parameters user, since and seconds cannot be combined with an object");
+    }
+    var namespace = segment(asked, "namespace");
+    if (namespace.isEmpty() || !hasAny(asked, "user") || !hasAny(asked, "since", "seconds")) {
+      throw Refusals.badRequest("to undo a user's changes, set the parameters namespace, user, and since or seconds");
+    }
+    long since = start(asked);
+    answer(call, query -> plan(query.undo().ofUser(namespace, asked.text("user"), since, this::completeSince)));
+  }
+
+  /** Plans to go back to a version. Writes nothing. */
+  public void restore(ApiCall call) {
+    var object = objectName(call.query());
+    long revision = call.query().number("revision").orElseThrow(() -> missing("revision"));
+    answer(call, query -> plan(List.of(query.undo().restore(object, revision))));
   }
 
   /** Replies with bytes, which the audit log does not record: a version may be that of a Secret. */
@@ -110,9 +139,28 @@ public final class HistoryPages {
   private ObjectNode list(String field, HistoryQuery.Result result) {
     var json = JsonNodeFactory.instance.objectNode();
     json.putArray(field).addAll(result.versions().stream().map(Version::json).toList());
+    return json.put("more", result.more()).put("since", Version.time(completeSince()));
+  }
+
+  private ObjectNode list(String field, HistoryQuery query, String namespace, HistoryQuery.Result result) {
+    var json = list(field, result);
+    return result.versions().isEmpty() && query.isForbidden(namespace) ? json.put("forbidden", true) : json;
+  }
+
+  private Instant completeSince() {
     var missed = trimmer.incompleteBefore();
     var since = log.since().orElseGet(clock::instant);
-    return json.put("more", result.more()).put("since", Version.time(missed.isAfter(since) ? missed : since));
+    return missed.isAfter(since) ? missed : since;
+  }
+
+  private static ObjectNode plan(List<PlannedStep> steps) {
+    var json = JsonNodeFactory.instance.objectNode();
+    json.putArray("steps").addAll(steps.stream().map(PlannedStep::json).toList());
+    return json;
+  }
+
+  private static boolean hasAny(Query query, String... parameters) {
+    return Stream.of(parameters).anyMatch(parameter -> !query.text(parameter).isEmpty());
   }
 
   private static ObjectName objectName(Query query) {

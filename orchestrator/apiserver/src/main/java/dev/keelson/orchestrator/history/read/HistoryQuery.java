@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.history.read;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.history.ChangeRecord.Summary;
 import dev.keelson.orchestrator.history.HistoryLog;
@@ -13,15 +12,17 @@ import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.StoreScan;
 import dev.keelson.orchestrator.user.User;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** One request's reading of the history. Throws refusals. */
 final class HistoryQuery {
@@ -32,7 +33,9 @@ final class HistoryQuery {
 
   private final HistoryLog log;
   private final Registry registry;
+  private final LiveObjects live;
   private final Visibility visibility;
+  private final DeletionCauses causes;
 
   /** @param more whether the result was cut */
   record Result(List<Version> versions, boolean more) {}
@@ -40,37 +43,51 @@ final class HistoryQuery {
   HistoryQuery(HistoryLog log, Registry registry, Access access, User user) {
     this.log = log;
     this.registry = registry;
-    this.visibility = new Visibility(access, user,
-        name -> current(new ObjectName("", "namespaces", "", name)).map(Current::summary));
+    this.live = new LiveObjects(log.store(), registry);
+    this.visibility = new Visibility(access, user, live::namespace);
+    this.causes = new DeletionCauses(log, visibility);
+  }
+
+  UndoQuery undo() {
+    return new UndoQuery(this, visibility, new StepReader(log, live, visibility));
   }
 
   Result versions(ObjectName asked) {
     var visible = timeline(asked).newestFirst().stream().filter(version -> visibility.reaches("get", version)).toList();
-    return new Result(visible.stream().limit(VERSIONS_MAX).toList(), visible.size() > VERSIONS_MAX);
+    return new Result(
+        visible.stream().limit(VERSIONS_MAX).map(causes::explained).toList(), visible.size() > VERSIONS_MAX);
   }
 
   ObjectNode object(ObjectName asked, long revision) {
     var timeline = timeline(asked);
-    var what = "revision " + revision + " of " + asked.qualified() + " " + GoQuote.quote(asked.name());
-    if (timeline.newestFirst().stream()
-        .noneMatch(version -> version.revision() == revision && visibility.reaches("get", version))) {
-      throw new Refusal(Reason.NOT_FOUND, what + " is not in the history: it has expired, or never existed");
-    }
-    return timeline.body(revision).orElseThrow(() -> new Refusal(Reason.NOT_FOUND,
-        "the content of " + what + " was not kept: the next change was not recorded, or cannot be decrypted"));
+    return timeline.body(version(timeline, revision).revision());
+  }
+
+  /** Throws a refusal unless the version exists and the user may read it. */
+  Version version(Timeline timeline, long revision) {
+    return timeline.newestFirst().stream()
+        .filter(version -> version.revision() == revision && visibility.reaches("get", version)).findFirst()
+        .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "revision " + revision + " of " + timeline.subject()
+            + " is not in the history: it has expired, or never existed"));
   }
 
   /** @param namespace empty for the whole cluster */
   Result changes(String namespace, long fromMillis, int limit) {
     var newest = new Newest<>(limit, Version::revision);
-    scan(fromMillis, object -> isIn(namespace, object) && visibility.mayList(object), entry -> {
+    scanListed(namespace, fromMillis, entry -> {
       var version = Version.of(entry);
       if (visibility.reaches("list", version)) {
         newest.add(version);
       }
     });
     return new Result(newest.stream().filter(version -> visibility.reaches("list", version)).sorted(NEWEST_FIRST)
-        .toList(), newest.hasMore() || visibility.isExhausted());
+        .map(causes::explained).toList(), newest.hasMore() || visibility.isExhausted());
+  }
+
+  /** Whether the user may list no resource in the namespace. It does not depend on what the namespace contains. */
+  boolean isForbidden(String namespace) {
+    return !namespace.isEmpty() && registry.stored().stream().filter(Resource::namespaced)
+        .noneMatch(resource -> visibility.mayListAll(resource, namespace));
   }
 
   /** The version of each object that existed at a time. */
@@ -84,8 +101,9 @@ final class HistoryQuery {
     // After the objects, so that each change which they show is found.
     scan(0, object -> isIn(namespace, object) && visibility.mayList(object), state::add);
     var visible = state.versions().filter(version -> visibility.reaches("list", version)).sorted(NEWEST_FIRST).toList();
-    return new Result(visible.stream().limit(VERSIONS_MAX).toList(),
-        visible.size() > VERSIONS_MAX || state.isFull() || visibility.isExhausted());
+    var shown = visible.stream().limit(VERSIONS_MAX)
+        .map(version -> state.next(version.object()).map(causes::explained).map(version::followedBy).orElse(version));
+    return new Result(shown.toList(), visible.size() > VERSIONS_MAX || state.isFull() || visibility.isExhausted());
   }
 
   private void addCurrent(Resource resource, String namespace, PastState state) {
@@ -103,41 +121,44 @@ final class HistoryQuery {
     }
   }
 
-  private Timeline timeline(ObjectName asked) {
+  Timeline timeline(ObjectName asked) {
     visibility.requireGet(asked);
-    var object = stored(asked).map(resource -> new ObjectName(resource.group(), resource.plural(), asked.namespace(),
-        asked.name())).orElse(asked);
-    var current = current(asked);
+    var object = live.stored(asked).map(resource -> new ObjectName(resource.group(), resource.plural(),
+        asked.namespace(), asked.name())).orElse(asked);
+    var current = live.current(asked);
     var entries = new Newest<Entry>(VERSIONS_MAX, entry -> entry.change().revision());
-    scan(0, object::equals, entries::add);
+    // The cause of a deletion may be that of another object in the namespace.
+    scan(0, other -> current.isEmpty() ? other.namespace().equals(object.namespace()) : other.equals(object), entry -> {
+      if (entry.key().object().equals(object)) {
+        entries.add(entry);
+      }
+    });
     return new Timeline(log, object, entries.stream().toList(), current);
+  }
+
+  /** Of many objects in one scan. The caller checks the permissions. */
+  List<Timeline> timelines(Set<ObjectName> objects, Map<ObjectName, Current> current, long fromMillis) {
+    var entries = new HashMap<ObjectName, List<Entry>>();
+    scan(fromMillis, objects::contains,
+        entry -> entries.computeIfAbsent(entry.key().object(), _ -> new ArrayList<>()).add(entry));
+    return objects.stream().map(object -> new Timeline(
+        log, object, entries.getOrDefault(object, List.of()), Optional.ofNullable(current.get(object)))).toList();
+  }
+
+  /** Visits the changes in a namespace, and of the Namespace itself, whose objects the user may list. */
+  void scanListed(String namespace, long fromMillis, Consumer<Entry> visitor) {
+    scan(fromMillis, object -> (namespace.isEmpty() || namespace.equals(Visibility.scope(object)))
+        && visibility.mayList(object), visitor);
   }
 
   private void scan(long fromMillis, Predicate<ObjectName> wanted, Consumer<Entry> visitor) {
     log.scan(fromMillis, key -> key.object().isNamespace() || wanted.test(key.object()), entry -> {
       visibility.notice(entry);
+      causes.notice(entry);
       if (wanted.test(entry.key().object())) {
         visitor.accept(entry);
       }
     });
-  }
-
-  private Optional<Current> current(ObjectName name) {
-    return stored(name).flatMap(resource -> log.store().get(StoredObjects.key(resource, name.namespace(), name.name()))
-        .object().map(StoredObjects::tree).map(object -> new Current(object, Summary.of(resource, object))));
-  }
-
-  /** Empty if the resource is no longer defined; its history can still be read. */
-  private Optional<Resource> stored(ObjectName name) {
-    var found = Stream.concat(registry.stored().stream(), registry.all().filter(Resource::isStored))
-        .filter(resource -> resource.group().equals(name.group()) && resource.plural().equals(name.resource()))
-        .findFirst().map(registry::stored);
-    // Otherwise a role in any namespace would open a cluster-scoped object.
-    if (found.isPresent() && found.get().namespaced() == name.namespace().isEmpty()) {
-      throw Refusals.badRequest(name.qualified() + (found.get().namespaced()
-          ? " are namespaced: set the parameter namespace" : " are cluster-scoped: omit the parameter namespace"));
-    }
-    return found;
   }
 
   private static boolean isIn(String namespace, ObjectName object) {

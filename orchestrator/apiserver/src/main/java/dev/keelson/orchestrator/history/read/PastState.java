@@ -3,18 +3,27 @@ package dev.keelson.orchestrator.history.read;
 import dev.keelson.orchestrator.history.ChangeRecord.Summary;
 import dev.keelson.orchestrator.history.HistoryLog.Entry;
 import dev.keelson.orchestrator.history.ObjectName;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Works out the objects at a past time, from the current ones and the changes just before and after that time. */
 final class PastState {
+  /** A deletion explains more than the edits before it, and a person's edit more than a controller's. */
+  private static final Comparator<Entry> MOST_TELLING_FIRST = Comparator
+      .comparing((Entry entry) -> !Changes.deletes(entry))
+      .thenComparing(entry -> !Changes.deletes(entry) && !Changes.isByPerson(entry))
+      .thenComparing(Changes.OLDEST_FIRST);
+
   private final long millis;
   private final int currentMax;
   private final Map<ObjectName, Summary> current = new HashMap<>();
   private final Map<ObjectName, Entry> before = new HashMap<>();
   private final Map<ObjectName, Entry> after = new HashMap<>();
+  private final Map<ObjectName, Entry> telling = new HashMap<>();
 
   PastState(long millis, int currentMax) {
     this.millis = millis;
@@ -33,6 +42,7 @@ final class PastState {
       before.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? other : one);
     } else {
       after.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? one : other);
+      telling.merge(entry.key().object(), entry, BinaryOperator.minBy(MOST_TELLING_FIRST));
     }
   }
 
@@ -44,6 +54,11 @@ final class PastState {
   Stream<Version> versions() {
     return Stream.concat(current.keySet().stream(), after.keySet().stream()).distinct()
         .flatMap(object -> version(object).stream());
+  }
+
+  /** The later change that a person would name as the reason why the object differs now. */
+  Optional<Version> next(ObjectName object) {
+    return Optional.ofNullable(telling.get(object)).map(Version::of);
   }
 
   private Optional<Version> version(ObjectName object) {

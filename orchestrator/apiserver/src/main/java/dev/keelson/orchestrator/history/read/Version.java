@@ -17,10 +17,17 @@ import java.util.Optional;
  * One version of an object, as clients see it.
  *
  * @param change empty if the change that made the version is not recorded; then {@code millis} is a lower bound
+ * @param next in a past state, the later change that explains best why this version is no longer current
+ * @param cause the deletion from which this one followed
  */
-record Version(ObjectName object, Summary summary, long revision, long millis, Optional<ChangeRecord> change) {
+record Version(ObjectName object, Summary summary, long revision, long millis, Optional<ChangeRecord> change,
+    Optional<Version> next, Optional<Version> cause) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private Version(ObjectName object, Summary summary, long revision, long millis, Optional<ChangeRecord> change) {
+    this(object, summary, revision, millis, change, Optional.empty(), Optional.empty());
+  }
 
   static Version of(Entry entry) {
     var change = entry.change();
@@ -46,6 +53,14 @@ record Version(ObjectName object, Summary summary, long revision, long millis, O
     return TIME.format(time);
   }
 
+  Version followedBy(Version later) {
+    return new Version(object, summary, revision, millis, change, Optional.of(later), cause);
+  }
+
+  Version causedBy(Version request) {
+    return new Version(object, summary, revision, millis, change, next, Optional.of(request));
+  }
+
   ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode().put("group", object.group()).put("version", summary.version())
         .put("resource", object.resource()).put("kind", summary.kind()).put("namespace", object.namespace())
@@ -61,6 +76,9 @@ record Version(ObjectName object, Summary summary, long revision, long millis, O
         json.put("manager", author.manager());
       }
     });
+    change.filter(Changes::requestsDeletion).ifPresent(_ -> json.put("deletionRequested", true));
+    next.ifPresent(later -> json.set("next", later.json()));
+    cause.ifPresent(request -> json.set("cause", request.json()));
     return summary.terminating() ? json.put("terminating", true) : json;
   }
 }

@@ -6,10 +6,12 @@ import dev.keelson.orchestrator.history.ChangeRecord.Operation;
 import dev.keelson.orchestrator.history.ChangeRecord.Summary;
 import dev.keelson.orchestrator.history.HistoryLog.Entry;
 import dev.keelson.orchestrator.history.ObjectName;
+import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.user.User;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /**
@@ -27,8 +29,8 @@ final class Visibility {
   private final User user;
   private final Function<String, Optional<Summary>> findNamespace;
   private final Map<String, Optional<Summary>> namespaces = new HashMap<>();
-  /** The revision at which each namespace was last created, as far as that is recorded. */
-  private final Map<String, Long> creations = new HashMap<>();
+  /** The last creation of each namespace, as far as that is recorded. */
+  private final Map<String, Entry> creations = new HashMap<>();
   private final Map<Attributes, Boolean> decisions = new HashMap<>();
   private final Map<ObjectName, Boolean> named = new HashMap<>();
 
@@ -41,6 +43,20 @@ final class Visibility {
   /** Throws a refusal unless the user may read the object. */
   void requireGet(ObjectName object) {
     access.require(attributes("get", object, scope(object), object.name()));
+  }
+
+  /** The same for the versions before and after a change, which may be of an earlier namespace. */
+  void requireGet(Entry entry) {
+    var object = entry.key().object();
+    if (!reaches("get", Version.of(entry))) {
+      access.require(attributes("get", object, "", ""));
+    } else if (!mayGet(object)) {
+      requireGet(object);
+    }
+  }
+
+  boolean mayGet(ObjectName object) {
+    return allows("get", object, scope(object), object.name());
   }
 
   /** Whether the user may list the object, or has a role that names it. */
@@ -63,6 +79,15 @@ final class Visibility {
     return named.getOrDefault(object, false);
   }
 
+  boolean mayListAll(Resource resource, String namespace) {
+    return allows("list", new ObjectName(resource.group(), resource.plural(), namespace, ""), namespace, "");
+  }
+
+  /** Whether the change is among those that the user may list. */
+  boolean shows(Entry entry) {
+    return mayList(entry.key().object()) && reaches("list", Version.of(entry));
+  }
+
   /** Whether {@link #mayList} may have refused objects without asking. */
   boolean isExhausted() {
     return named.size() >= NAMES_MAX || decisions.size() >= SCOPES_MAX;
@@ -71,20 +96,25 @@ final class Visibility {
   /** Takes a change of a namespace. All of them must come before the final calls of {@link #reaches}. */
   void notice(Entry entry) {
     if (entry.key().object().isNamespace() && entry.change().operation() == Operation.CREATE) {
-      creations.merge(entry.key().object().name(), entry.change().revision(), Math::max);
+      creations.merge(entry.key().object().name(), entry, BinaryOperator.maxBy(Changes.OLDEST_FIRST));
     }
   }
 
   /** Whether the permission for {@code verb}, which the user has now, extends to this version. */
   boolean reaches(String verb, Version version) {
     var object = version.object();
-    var scope = scope(object);
-    if (scope.isEmpty() || allows(verb, object, "", "")) {
-      return true;
-    }
+    return scope(object).isEmpty() || allows(verb, object, "", "") || isOfPresentNamespace(version);
+  }
+
+  boolean isOfPresentNamespace(Version version) {
+    var scope = scope(version.object());
     // A creationTimestamp has whole seconds, which is too coarse for a namespace that is replaced at once.
     return namespaces.computeIfAbsent(scope, findNamespace).filter(now -> version.millis() >= now.created() * 1000)
-        .isPresent() && version.revision() >= creations.getOrDefault(scope, 0L);
+        .isPresent() && version.revision() >= creation(scope).map(entry -> entry.change().revision()).orElse(0L);
+  }
+
+  Optional<Entry> creation(String namespace) {
+    return Optional.ofNullable(creations.get(namespace));
   }
 
   private boolean allows(String verb, ObjectName object, String namespace, String name) {
@@ -96,7 +126,7 @@ final class Visibility {
   }
 
   /** As in requests for it, a Namespace counts as inside itself. */
-  private static String scope(ObjectName object) {
+  static String scope(ObjectName object) {
     return object.isNamespace() ? object.name() : object.namespace();
   }
 }

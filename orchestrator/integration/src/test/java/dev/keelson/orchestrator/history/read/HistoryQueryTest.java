@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.Decision;
 import dev.keelson.orchestrator.authz.MastersAuthorizer;
+import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.history.HistoryLog;
 import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.RecordedObjects;
@@ -24,16 +25,21 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.user.User;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class HistoryQueryTest {
   private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
   private static final ObjectName POD = new ObjectName("", "pods", "default", "a");
+  private static final Author ALICE = new Author("alice", "", "");
 
   private final MemoryStore store = new MemoryStore(true);
   private final RecordedObjects objects = new RecordedObjects(store, USUAL);
@@ -88,6 +94,82 @@ final class HistoryQueryTest {
       assertFalse(visibility.mayList(new ObjectName("", "pods", "n" + i, "a")));
     }
     assertTrue(visibility.isExhausted() && asked.get() <= 6_000, asked::toString);
+  }
+
+  @Test
+  void a_past_version_names_the_later_change_that_matters_and_its_cause() {
+    var deployments = objects.of("deployments");
+    var sets = objects.of("replicasets");
+    var deployment = deployments.create(object("web", "1"));
+    var set = sets.create(owned("set", "web"));
+    var pod = pods.create(owned("pod", "set"));
+    var edited = pods.create(object("edited", "1"));
+    var evicted = pods.create(owned("evicted", "another"));
+    pods.create(object("same", "1"));
+    long then = objects.now().toEpochMilli();
+    objects.pass(Duration.ofSeconds(1));
+    pods.replace(object("edited", "3"), pods.replace(object("edited", "2"), edited).orElseThrow(), ALICE);
+    deployments.remove(
+        deployments.replace(object("web", "2"), deployment, new Author("bob", "", "")).orElseThrow(), ALICE);
+    sets.remove(set);
+    pods.remove(pod);
+    pods.remove(evicted);
+    deployments.create(object("web", "3"));
+
+    assertEquals(List.of("same - -", "evicted system:apiserver -", "edited alice -", "pod system:apiserver web",
+        "set system:apiserver web", "web alice -"),
+        cells(query.state("default", then, _ -> true), "/name", "/next/user", "/next/cause/name"));
+  }
+
+  @Test
+  void the_deletion_of_a_namespace_is_among_its_changes_and_causes_those_of_its_own_objects() {
+    var namespaces = objects.of("namespaces");
+    var namespace = namespaces.create(Yaml.object("{metadata: {name: default, uid: n1}}"));
+    var pod = pods.create(object("a", "1"));
+    var terminating = namespaces.replace(Yaml.object(
+        "{metadata: {name: default, uid: n1, deletionTimestamp: '2026-01-01T00:00:00Z'}}"), namespace, ALICE);
+    pods.remove(pod);
+    namespaces.remove(terminating.orElseThrow());
+    namespaces.create(Yaml.object("{metadata: {name: default, uid: n2}}"));
+    namespaces.create(Yaml.object("{metadata: {name: other, uid: n3}}"));
+    pods.remove(pods.create(object("b", "1")));
+
+    assertEquals(List.of("b delete true -", "b create - -", "default create - -", "default delete - alice",
+        "a delete true alice", "default update true -"),
+        cells(query.changes("default", 0, 6), "/name", "/operation", "/deletionRequested", "/cause/user"));
+  }
+
+  @Test
+  void an_undo_is_refused_if_changes_are_missing() {
+    var changed = pods.replace(object("a", "2"), pods.create(object("a", "1")), ALICE).orElseThrow();
+    assertUndoRefused("complete only since", objects.now());
+    unrecorded.replace(object("a", "3"), changed);
+    assertUndoRefused("was not kept", Instant.EPOCH);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"201, 1, too many changes", "20, 500000, more than 8 MiB"})
+  void an_undo_that_is_too_large_is_refused(int count, int bytes, String cause) {
+    for (int i = 0; i < count; i++) {
+      pods.create(object("p" + i, "x".repeat(bytes)), ALICE);
+    }
+    assertUndoRefused(cause, Instant.EPOCH);
+  }
+
+  private void assertUndoRefused(String cause, Instant completeSince) {
+    var refusal = assertThrows(Refusal.class, () -> query.undo().ofUser("default", "alice", 0, () -> completeSince));
+    assertTrue(refusal.text().contains(cause), refusal.text());
+  }
+
+  private static ObjectNode owned(String name, String owner) {
+    var object = object(name, "1");
+    Metadata.of(object).putArray("ownerReferences").addObject().put("uid", "uid-" + owner);
+    return object;
+  }
+
+  private static List<String> cells(HistoryQuery.Result result, String... pointers) {
+    return result.versions().stream().map(version -> Stream.of(pointers)
+        .map(pointer -> version.json().at(pointer).asText("-")).collect(Collectors.joining(" "))).toList();
   }
 
   private List<String> state(long millis) {

@@ -1,0 +1,37 @@
+package dev.keelson.orchestrator.history.read;
+
+import dev.keelson.orchestrator.history.ChangeRecord.Summary;
+import dev.keelson.orchestrator.history.ObjectName;
+import dev.keelson.orchestrator.history.read.Timeline.Current;
+import dev.keelson.orchestrator.registry.StoredObjects;
+import dev.keelson.orchestrator.resource.Registry;
+import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.storage.ObjectStore;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads objects as they are stored now, without checking permissions. Throws refusals. */
+record LiveObjects(ObjectStore store, Registry registry) {
+  Optional<Current> current(ObjectName name) {
+    return stored(name).flatMap(resource -> store.get(StoredObjects.key(resource, name.namespace(), name.name()))
+        .object().map(StoredObjects::tree).map(object -> new Current(object, Summary.of(resource, object))));
+  }
+
+  Optional<Summary> namespace(String name) {
+    return current(new ObjectName("", "namespaces", "", name)).map(Current::summary);
+  }
+
+  /** Empty if the resource is no longer defined; its history can still be read. */
+  Optional<Resource> stored(ObjectName name) {
+    var found = Stream.concat(registry.stored().stream(), registry.all().filter(Resource::isStored))
+        .filter(resource -> resource.group().equals(name.group()) && resource.plural().equals(name.resource()))
+        .findFirst().map(registry::stored);
+    // Otherwise a role in any namespace would open a cluster-scoped object.
+    if (found.isPresent() && found.get().namespaced() == name.namespace().isEmpty()) {
+      throw Refusals.badRequest(name.qualified() + (found.get().namespaced()
+          ? " are namespaced: set the parameter namespace" : " are cluster-scoped: omit the parameter namespace"));
+    }
+    return found;
+  }
+}

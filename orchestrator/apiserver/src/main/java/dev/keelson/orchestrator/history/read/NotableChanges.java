@@ -1,0 +1,91 @@
+package dev.keelson.orchestrator.history.read;
+
+import dev.keelson.orchestrator.history.HistoryLog;
+import dev.keelson.orchestrator.history.HistoryLog.Entry;
+import dev.keelson.orchestrator.status.Refusals;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The newest changes without the controllers' bookkeeping, in memory. A call reads only the records that are new since
+ * the last one, and nothing runs between calls. Any thread.
+ */
+final class NotableChanges {
+  /** About 8 MB. */
+  private static final int ENTRIES_MAX = 10_000;
+
+  /** A record may appear behind those that were read, from a slow request or a server whose clock is late. */
+  private static final Duration OVERLAP = Duration.ofSeconds(5);
+
+  /** For records that are later still, and for a store that was restored. */
+  private static final Duration REREAD_INTERVAL = Duration.ofMinutes(10);
+
+  private static final Duration WAIT_MAX = Duration.ofSeconds(2);
+
+  private final HistoryLog log;
+  private final InstantSource clock;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  // From here on: guarded by the lock.
+  private final NavigableMap<Long, Entry> byRevision = new TreeMap<>();
+  private long readToMillis;
+  private long rereadMillis;
+
+  NotableChanges(HistoryLog log, InstantSource clock) {
+    this.log = log;
+    this.clock = clock;
+  }
+
+  /** Throws a refusal if the store does not respond. */
+  List<Entry> read() {
+    try {
+      if (lock.tryLock(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+        try {
+          refresh();
+          return List.copyOf(byRevision.values());
+        } finally {
+          lock.unlock();
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    throw Refusals.unavailable("the history is still being read; try again");
+  }
+
+  private void refresh() {
+    var now = clock.instant();
+    if (now.toEpochMilli() >= rereadMillis || now.toEpochMilli() < readToMillis) {
+      byRevision.clear();
+      readToMillis = 0;
+      rereadMillis = now.plus(REREAD_INTERVAL).toEpochMilli();
+    }
+    long since = log.since().orElse(now).toEpochMilli();
+    byRevision.values().removeIf(entry -> entry.key().millis() < since);
+    log.scan(Math.max(since, readToMillis), _ -> true, this::add);
+    readToMillis = now.minus(OVERLAP).toEpochMilli();
+  }
+
+  private void add(Entry entry) {
+    if (isNotable(entry)) {
+      byRevision.put(entry.change().revision(), entry);
+      if (byRevision.size() > ENTRIES_MAX) {
+        byRevision.pollFirstEntry();
+      }
+    }
+  }
+
+  /** {@link Visibility} needs the changes of namespaces. */
+  private static boolean isNotable(Entry entry) {
+    var object = entry.key().object();
+    var subresource = entry.change().author().subresource();
+    return object.isNamespace() || subresource.equals("scale")
+        || (Changes.isByPerson(entry) && !subresource.equals("status"))
+        || (Changes.requestsDeletion(entry) && !object.qualified().equals("pods"));
+  }
+}

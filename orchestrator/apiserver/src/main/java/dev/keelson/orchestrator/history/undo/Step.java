@@ -1,0 +1,44 @@
+package dev.keelson.orchestrator.history.undo;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * At most one write to one object.
+ *
+ * @param live what is updated or deleted
+ * @param result what is created, or replaces {@code live}
+ * @param conflicts sentences about later changes that the write would overwrite
+ */
+public record Step(
+    Optional<ObjectNode> live, Optional<ObjectNode> result, List<String> conflicts, List<String> warnings) {
+  /** In the order of a plan: nothing is deleted unless all else has succeeded. */
+  public enum Action {
+    CREATE,
+    UPDATE,
+    DELETE,
+    NONE
+  }
+
+  public static Step none(String reason) {
+    return new Step(Optional.empty(), Optional.empty(), List.of(), List.of(reason));
+  }
+
+  public Action action() {
+    if (live.isPresent()) {
+      return result.isPresent() ? Action.UPDATE : Action.DELETE;
+    }
+    return result.isPresent() ? Action.CREATE : Action.NONE;
+  }
+
+  public Step warning(String sentence) {
+    return new Step(live, result, conflicts, Stream.concat(warnings.stream(), Stream.of(sentence)).toList());
+  }
+
+  Step conflicting(Collection<String> sentences) {
+    return action() == Action.NONE ? this : new Step(live, result, List.copyOf(sentences), warnings);
+  }
+}
