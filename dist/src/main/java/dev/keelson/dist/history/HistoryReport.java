@@ -18,14 +18,13 @@ final class HistoryReport {
   /** Oldest first. */
   private final List<JsonNode> versions;
 
-  /** @param subject names the object in errors */
-  HistoryReport(ObjectHistory history, String subject, PrintWriter out) {
+  HistoryReport(ObjectHistory history, PrintWriter out) {
     this.history = history;
     this.out = out;
     var answer = history.versions();
     this.versions = answer.path("versions").valueStream().toList().reversed();
     if (versions.isEmpty()) {
-      throw new UserError(GoQuote.quote(subject) + " does not exist, and has no changes since "
+      throw new UserError(history.subject() + " does not exist, and has no changes since "
           + GoQuote.quote(answer.path("since").asText()) + "; check the name and --namespace");
     }
   }

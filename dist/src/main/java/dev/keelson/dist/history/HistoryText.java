@@ -10,6 +10,7 @@ import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.codec.encode.YamlText;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,8 +27,29 @@ final class HistoryText {
   private HistoryText() {}
 
   static List<String> table(List<JsonNode> versions) {
-    var rows = Stream.concat(Stream.of(HEAD), versions.stream().map(HistoryText::cells)).toList();
-    var format = IntStream.range(0, HEAD.size())
+    return aligned(HEAD, versions.stream().map(HistoryText::cells));
+  }
+
+  /** For changes of several objects. */
+  static List<String> tableWithObjects(List<JsonNode> changes) {
+    return aligned(List.of("REVISION", "TIME", "OBJECT", "CHANGE", "USER"), changes.stream().map(version -> List.of(
+        cell(version, "revision"), cell(version, "time"), object(version), change(version),
+        cell(version, "user") + cause(version.path("cause")))));
+  }
+
+  private static String cause(JsonNode cause) {
+    return cause.isMissingNode() ? "" : " (" + cell(cause, "user") + " deleted " + object(cause) + ")";
+  }
+
+  /** As kubectl prints it, and as the command accepts it. */
+  static String object(JsonNode reference) {
+    var group = reference.path("group").asText().isEmpty() ? "" : "." + cell(reference, "group");
+    return cell(reference, "kind").toLowerCase(Locale.ROOT) + group + "/" + cell(reference, "name");
+  }
+
+  private static List<String> aligned(List<String> head, Stream<List<String>> body) {
+    var rows = Stream.concat(Stream.of(head), body).toList();
+    var format = IntStream.range(0, head.size())
         .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow() + COLUMN_GAP)
         .mapToObj(width -> "%-" + width + "s").collect(Collectors.joining());
     return rows.stream().map(row -> format.formatted(row.toArray()).stripTrailing()).toList();
@@ -40,8 +62,16 @@ final class HistoryText {
   }
 
   static List<String> yaml(JsonNode object) {
-    return CONTROL.matcher(new String(YamlText.of(object), UTF_8))
-        .replaceAll(found -> "\\\\x%02x".formatted((int) found.group().charAt(0))).lines().toList();
+    return printable(new String(YamlText.of(object), UTF_8)).lines().toList();
+  }
+
+  /** Keeps line breaks. */
+  static String printable(String text) {
+    return CONTROL.matcher(text).replaceAll(found -> "\\\\x%02x".formatted((int) found.group().charAt(0)));
+  }
+
+  static String line(String text) {
+    return printable(text).replace("\n", "\\n");
   }
 
   /**
@@ -49,14 +79,14 @@ final class HistoryText {
    * its author has not written, so the status is compared only if nothing else differs.
    */
   static List<String> diff(Optional<ObjectNode> before, Optional<ObjectNode> after) {
-    var withoutStatus = diff(before, after, false);
-    return withoutStatus.isEmpty() ? diff(before, after, true) : withoutStatus;
+    return diff(label(before), before, label(after), after);
   }
 
-  private static List<String> diff(Optional<ObjectNode> before, Optional<ObjectNode> after, boolean withStatus) {
+  static List<String> diff(String from, Optional<ObjectNode> before, String to, Optional<ObjectNode> after) {
+    boolean withStatus = lines(before, false).equals(lines(after, false));
     var old = lines(before, withStatus);
     var patch = DiffUtils.diff(old, lines(after, withStatus));
-    return UnifiedDiffUtils.generateUnifiedDiff(label(before), label(after), old, patch, CONTEXT_LINES);
+    return UnifiedDiffUtils.generateUnifiedDiff(from, to, old, patch, CONTEXT_LINES);
   }
 
   private static List<String> lines(Optional<ObjectNode> object, boolean withStatus) {
@@ -83,7 +113,7 @@ final class HistoryText {
     return version.has("terminating") && operation.equals("update") ? "update (terminating)" : operation;
   }
 
-  private static String cell(JsonNode version, String field) {
+  static String cell(JsonNode version, String field) {
     var quoted = GoQuote.quote(version.path(field).asText("-"));
     return quoted.substring(1, quoted.length() - 1);
   }

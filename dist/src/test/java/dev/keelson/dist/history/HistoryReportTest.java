@@ -11,8 +11,11 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 final class HistoryReportTest {
   private static final String VERSIONS = """
@@ -29,13 +32,31 @@ final class HistoryReportTest {
           {"resources": [{"name": "deployments", "kind": "Deployment", "namespaced": true, "shortNames": ["deploy"]}]}
           """,
       "/keelson/v1/history/versions" + QUERY, VERSIONS,
+      "/keelson/v1/history/versions" + QUERY.replace("shop", "other"), "{}",
+      "/keelson/v1/history/changes?namespace=other&limit=9", "{\"forbidden\": true}",
+      "/keelson/v1/history/changes?namespace=shop&limit=9", """
+          {"changes": [{"revision": "9", "time": "T", "operation": "delete", "user": "gc", "kind": "Pod", "name": "p",
+            "cause": {"user": "bob", "group": "batch", "kind": "Job", "name": "j"}}]}""",
       "/keelson/v1/history/object" + QUERY + "&revision=5", OBJECT.formatted(5, "old"),
       "/keelson/v1/history/object" + QUERY + "&revision=7", OBJECT.formatted(7, "new\\u001b"));
 
   private final StringWriter out = new StringWriter();
 
   private HistoryReport report(String kind) {
-    var client = new RestClient(new Transport() {
+    return report(kind, "shop");
+  }
+
+  private HistoryReport report(String kind, String namespace) {
+    var object = ObjectArgument.parse(new CommandLine(new HistoryCommand()), List.of(kind, "a+b")).orElseThrow();
+    return new HistoryReport(ObjectHistory.of(client(), object, namespace), new PrintWriter(out));
+  }
+
+  private void list(String namespace) {
+    new NamespaceReport(client(), namespace, new PrintWriter(out), new PrintWriter(out)).table("", Optional.empty(), 9);
+  }
+
+  private static RestClient client() {
+    return new RestClient(new Transport() {
       @Override
       public Answer send(Request request) {
         return new Answer(200, requireNonNull(PAGES.get(request.target()), request.target()).getBytes(UTF_8));
@@ -46,7 +67,23 @@ final class HistoryReportTest {
         throw new AssertionError(request.target());
       }
     });
-    return new HistoryReport(ObjectHistory.of(client, kind, "shop", "a+b"), kind, new PrintWriter(out));
+  }
+
+  @Test
+  void the_changes_of_a_namespace_name_their_objects_and_causes() {
+    list("shop");
+    assertEquals("""
+        REVISION   TIME   OBJECT   CHANGE   USER
+        9          T      pod/p    delete   gc (bob deleted job.batch/j)
+        """, out.toString());
+  }
+
+  @Test
+  void errors_name_the_namespace() {
+    assertTrue(String.valueOf(assertThrows(UserError.class, () -> report("deploy", "other")).getMessage())
+        .startsWith("\"deploy/a+b\" in the namespace \"other\" does not exist"));
+    assertTrue(String.valueOf(assertThrows(UserError.class, () -> list("other")).getMessage())
+        .startsWith("you may not list any objects in the namespace \"other\""));
   }
 
   @Test

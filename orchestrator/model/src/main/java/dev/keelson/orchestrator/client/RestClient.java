@@ -151,7 +151,8 @@ public final class RestClient implements ApiClient {
     return send(new Request("POST", path, JSON_TYPE, bytes(body)));
   }
 
-  private ObjectNode send(Request request) {
+  /** For a request with options that the other methods lack. */
+  public ObjectNode send(Request request) {
     return object(transport.send(request));
   }
 
