@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.backup.ScheduledBackups;
 import dev.keelson.orchestrator.operations.backup.ServerFiles;
+import dev.keelson.orchestrator.operations.diagnosis.FindingRoutes;
 import dev.keelson.orchestrator.operations.diagnosis.WhyRoutes;
 import dev.keelson.orchestrator.operations.files.FileRoutes;
 import dev.keelson.orchestrator.operations.join.JoinDefaults;
@@ -283,6 +284,7 @@ public final class ServerCommand implements Callable<Integer> {
           .elect(identity, takeover.apply(Controllers.LEASE)));
     }
     var usual = SchedulerConfiguration.usual();
+    closing.add(FindingRoutes.addTo(server, SystemTime.CLOCK));
     closing.add(WhyRoutes.addTo(server, informers, usual, controllers.network()));
     if (scheduler) {
       closing.add(new Scheduling(accounts.scheduler(), informers, usual, SystemTime.CLOCK, SystemRandom.seeded(),

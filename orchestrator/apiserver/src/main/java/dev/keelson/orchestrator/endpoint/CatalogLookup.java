@@ -44,7 +44,13 @@ public final class CatalogLookup implements Lookup {
     return entries(served(group, plural), namespace).stream().map(Entry::shared).toList();
   }
 
-  private Optional<Entry> entry(String group, String plural, String namespace, String name) {
+  /** Empty if it is not stored. */
+  public Optional<Resource> resource(String group, String plural) {
+    return catalog.stored(group, plural).map(Served::stored);
+  }
+
+  /** As {@link #find}, but not parsed. */
+  public Optional<Entry> entry(String group, String plural, String namespace, String name) {
     var served = served(group, plural);
     return served.cache().get(StoredObjects.key(served.stored(), namespace, name), new ReadPoint.Any());
   }

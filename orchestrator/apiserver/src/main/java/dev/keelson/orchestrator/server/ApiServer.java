@@ -5,6 +5,8 @@ import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.endpoint.CatalogLookup;
+import dev.keelson.orchestrator.history.read.LastChanges;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.LiveKeys;
@@ -12,6 +14,7 @@ import dev.keelson.orchestrator.server.background.Announcer;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.workload.WorkloadsPage;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.server.HttpServer;
@@ -122,6 +125,19 @@ public final class ApiServer implements AutoCloseable {
   /** For routes that check permissions themselves. */
   public Access access() {
     return wiring.access();
+  }
+
+  /** Checks no permissions. */
+  public CatalogLookup caches() {
+    return wiring.lookup();
+  }
+
+  public WorkloadsPage workloads() {
+    return wiring.workloads();
+  }
+
+  public LastChanges lastChanges() {
+    return wiring.lastChanges();
   }
 
   public Suspension suspension() {

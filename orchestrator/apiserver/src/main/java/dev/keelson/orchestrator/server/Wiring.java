@@ -40,6 +40,7 @@ import dev.keelson.orchestrator.endpoint.proxy.NodeDestinations;
 import dev.keelson.orchestrator.history.Recorder;
 import dev.keelson.orchestrator.history.Trimmer;
 import dev.keelson.orchestrator.history.read.HistoryPages;
+import dev.keelson.orchestrator.history.read.LastChanges;
 import dev.keelson.orchestrator.kind.BuiltInKinds;
 import dev.keelson.orchestrator.measure.NodeSummaries;
 import dev.keelson.orchestrator.measure.NodeUsagePage;
@@ -143,6 +144,8 @@ final class Wiring {
   private final NodeDestinations agents;
   private final AccessWiring access;
   private final ExtensionWiring extensions;
+  private final WorkloadsPage workloads;
+  private final LastChanges lastChanges;
   private final Closer parts;
 
   /**
@@ -169,6 +172,8 @@ final class Wiring {
     this.agents = new NodeDestinations(lookup, settings.nodes().addressTypes());
     this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
     this.extensions = new ExtensionWiring(lookup, access.authorizer(), random);
+    this.workloads = new WorkloadsPage(lookup::entries, access(), clock);
+    this.lastChanges = new LastChanges(store, settings.history(), catalog::registry, access(), clock);
   }
 
   /** Servers that serve a part of the API see these keys from now on. */
@@ -201,6 +206,18 @@ final class Wiring {
     return tunnels;
   }
 
+  CatalogLookup lookup() {
+    return lookup;
+  }
+
+  WorkloadsPage workloads() {
+    return workloads;
+  }
+
+  LastChanges lastChanges() {
+    return lastChanges;
+  }
+
   Access access() {
     return new Access(access.authorizer());
   }
@@ -229,7 +246,7 @@ final class Wiring {
     var summaries = new NodeSummaries(pipelines::summary, clock);
     routes.addSelfAuthorizing("GET", NodeUsagePage.PATH,
         new NodeUsagePage(pipelines::usageHistory, summaries, access())::answer);
-    routes.addSelfAuthorizing("GET", WorkloadsPage.PATH, new WorkloadsPage(lookup::entries, access(), clock)::answer);
+    routes.addSelfAuthorizing("GET", WorkloadsPage.PATH, workloads::answer);
     routes.addSelfAuthorizing("GET", TunnelProtocol.CONTROL_PATH, tunnels::acceptControl);
     routes.addSelfAuthorizing("GET", TunnelProtocol.STREAM_PATH, tunnels::acceptStream);
     var console = access.console(store, lookup, random);
@@ -246,7 +263,7 @@ final class Wiring {
     trimmer.start();
     var pages = new HistoryPages(store, settings.history(), trimmer, catalog::registry, access(), clock);
     Map.<String, Page>of("versions", pages::versions, "object", pages::object, "changes", pages::changes,
-        "state", pages::state)
+        "state", pages::state, "undo", pages::undo, "restore", pages::restore)
         .forEach((name, page) -> routes.addSelfAuthorizing("GET", HistoryPages.PATH + name, page));
   }
 

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.user.User;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,11 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Counts the workloads of each kind that the user may list, and names those that are not ready. */
 public final class WorkloadsPage {
   public static final String PATH = "/keelson/v1/workloads";
+  /** Serves the diagnosis alone, if the program has one. */
+  public static final String FINDINGS_PATH = "/keelson/v1/findings";
   private static final int LISTED_MAX = 50;
   private static final int TEXT_MAX = 500;
 
@@ -33,6 +37,7 @@ public final class WorkloadsPage {
   private final InstantSource clock;
   /** An entry is one version of an object, so each is parsed once, and forgotten when the cache drops it. */
   private final Map<Entry, Optional<Finding>> known = Collections.synchronizedMap(new WeakHashMap<>());
+  private volatile Optional<BiFunction<User, String, ObjectNode>> diagnosis = Optional.empty();
 
   /** Reads the watch caches. */
   @FunctionalInterface
@@ -50,6 +55,11 @@ public final class WorkloadsPage {
     this.clock = clock;
   }
 
+  /** Adds the diagnosis of the namespace to each response. The function must neither throw nor block for long. */
+  public void diagnoseWith(BiFunction<User, String, ObjectNode> function) {
+    diagnosis = Optional.of(function);
+  }
+
   public void answer(ApiCall call) {
     var namespace = call.query().text("namespace");
     if (namespace.contains("/")) {
@@ -63,6 +73,7 @@ public final class WorkloadsPage {
             .ifPresent(entries -> kinds.add(summary(workload, entries, clock.instant())));
       }
     }
+    diagnosis.ifPresent(function -> page.set("diagnosis", function.apply(call.user(), namespace)));
     call.replyBytes(200, "application/json", page.toString().getBytes(StandardCharsets.UTF_8));
   }
 
@@ -109,7 +120,8 @@ public final class WorkloadsPage {
         .findFirst().map(OwnerReference::uid).orElse(metadata.uid());
   }
 
-  private static String shortened(String text) {
+  /** Bounds a text that quotes an object. */
+  public static String shortened(String text) {
     return text.length() <= TEXT_MAX ? text : text.substring(0, text.offsetByCodePoints(TEXT_MAX, -1)) + "…";
   }
 }

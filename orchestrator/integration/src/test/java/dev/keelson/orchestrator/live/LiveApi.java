@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.flow.FlowSettings;
+import dev.keelson.orchestrator.history.HistorySettings;
 import dev.keelson.orchestrator.history.RecordedObjects;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
@@ -65,14 +66,14 @@ public final class LiveApi implements AutoCloseable {
   private final Informers informers;
   private final EventWriter events;
 
-  private LiveApi(
-      Path directory, ObjectStore store, InstantSource clock, RandomGenerator identities, AddressPolicy addressPolicy) {
+  private LiveApi(Path directory, ObjectStore store, InstantSource clock, RandomGenerator identities,
+      AddressPolicy addressPolicy, HistorySettings history) {
     this.clock = clock;
     try {
       keys = new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock).ensure(
           new KeyFlags(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty()),
           ServingNames.ofApiServer("localhost", List.of(InetAddress.getLoopbackAddress())));
-      server = parts.add(open(store, keys, clock, identities, addressPolicy));
+      server = parts.add(open(store, keys, clock, identities, addressPolicy, history));
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);
     }
@@ -87,21 +88,28 @@ public final class LiveApi implements AutoCloseable {
    * @param directory a temporary one, for its keys
    */
   public static LiveApi start(Path directory) {
-    return start(directory, new AddressPolicy(List.of(), false));
+    return start(directory, new AddressPolicy(List.of(), false), RecordedObjects.OFF);
+  }
+
+  /** Starts a server that records the history of objects. */
+  public static LiveApi startWithHistory(Path directory) {
+    return start(directory, new AddressPolicy(List.of(), false), RecordedObjects.USUAL);
   }
 
   /** Starts a server that passes calls on to what listens on this machine alone. */
   public static LiveApi startReachingLoopback(Path directory) {
-    return start(directory, new AddressPolicy(List.of(), true));
+    return start(directory, new AddressPolicy(List.of(), true), RecordedObjects.OFF);
   }
 
   /** Starts a server whose store, time and generated names the caller controls. */
   public static LiveApi start(Path directory, ObjectStore store, InstantSource clock, RandomGenerator identities) {
-    return new LiveApi(directory, store, clock, identities, new AddressPolicy(List.of(), false)).ready();
+    return new LiveApi(directory, store, clock, identities, new AddressPolicy(List.of(), false), RecordedObjects.OFF)
+        .ready();
   }
 
-  private static LiveApi start(Path directory, AddressPolicy addressPolicy) {
-    return new LiveApi(directory, new MemoryStore(true), Clock.systemUTC(), new SecureRandom(), addressPolicy).ready();
+  private static LiveApi start(Path directory, AddressPolicy addressPolicy, HistorySettings history) {
+    return new LiveApi(directory, new MemoryStore(true), Clock.systemUTC(), new SecureRandom(), addressPolicy, history)
+        .ready();
   }
 
   private LiveApi ready() {
@@ -122,10 +130,10 @@ public final class LiveApi implements AutoCloseable {
 
   /** Before a server opens its port it starts everything else, and meanwhile somebody can take the port. */
   private static ApiServer open(ObjectStore store, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
-      AddressPolicy addressPolicy) throws IOException {
+      AddressPolicy addressPolicy, HistorySettings history) throws IOException {
     while (true) {
       try {
-        return ApiServer.open(store, settings(freePort(), addressPolicy), keys, clock, identities);
+        return ApiServer.open(store, settings(freePort(), addressPolicy, history), keys, clock, identities);
       } catch (IOException refused) {
         if (!String.valueOf(refused.getMessage()).endsWith("address already in use")) {
           throw refused;
@@ -134,12 +142,12 @@ public final class LiveApi implements AutoCloseable {
     }
   }
 
-  private static ApiSettings settings(int port, AddressPolicy addressPolicy) {
+  private static ApiSettings settings(int port, AddressPolicy addressPolicy, HistorySettings history) {
     return new ApiSettings(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), "127.0.0.1:6443",
         "10.96.0.0/12", "30000-32767", Choice.USUAL, new AccessSettings("https://kubernetes.default.svc.cluster.local",
             Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.USUAL),
         RuntimeConfig.USUAL, FlowSettings.USUAL, NodeTrust.USUAL, addressPolicy, AuditSettings.NONE,
-        RecordedObjects.OFF, true, Map::of);
+        history, true, Map::of);
   }
 
   /** The port stands in the service {@code kubernetes}, so it has to be known before it is opened. */

@@ -26,9 +26,13 @@ record ImpliedAccess(List<String> verbs, String group, String resource, String n
   static Optional<ImpliedAccess> of(String path, Query query) {
     var namespace = query.text("namespace");
     return switch (path) {
-      case HistoryPages.PATH + "versions", HistoryPages.PATH + "object" -> Optional.of(ofVersions(query));
+      case HistoryPages.PATH + "versions", HistoryPages.PATH + "object", HistoryPages.PATH + "restore" ->
+          Optional.of(ofVersions(query));
+      case HistoryPages.PATH + "undo" ->
+          query.text("resource").isEmpty() ? anyResource(namespace, "get", "list") : Optional.of(ofVersions(query));
       case HistoryPages.PATH + "changes", HistoryPages.PATH + "state" -> anyResource(namespace, "list");
       case WorkloadsPage.PATH -> Optional.of(new ImpliedAccess(List.of("list"), "", "pods", namespace, ""));
+      case WorkloadsPage.FINDINGS_PATH -> anyResource(namespace, "get", "list");
       case NodeUsagePage.PATH ->
           Optional.of(new ImpliedAccess(List.of("get"), "metrics.k8s.io", "nodes", "", query.text("node")));
       case STORE + "read/range", STORE + "read/keys", STORE + "read/watch" -> anyResource("", "get", "list", "watch");

@@ -1,13 +1,12 @@
 package dev.keelson.orchestrator.operations.diagnosis;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.orchestrator.authz.Attributes;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.service.PacketPath;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceFacts;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -16,12 +15,9 @@ import dev.keelson.orchestrator.scheduler.explain.Explanation;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.types.ObjectType;
-import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
-import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -64,21 +60,12 @@ public final class WhyRoutes {
   private Explanation pod(ApiCall call) throws InterruptedException {
     var client = server.client(call.user());
     var pod = slots.run(() -> client.get(Pod.TYPE, key(call, "namespace", "name")));
+    var facts = new Facts(new CachedSource(server.caches(), server.access(), call.user()), SystemTime.CLOCK.instant());
     if (!pod.spec().nodeName().isEmpty() || pod.isDeleting() || PodPhases.isEnded(pod)) {
-      return slots.run(() -> PodProgress.explain(pod, events(call.user(), client, pod)));
+      return slots.run(() -> PodProgress.explain(pod, facts));
     }
     // Holds no slot: the explainer reads from informers, and has its own queue.
-    return explainer.explain(pod, mayList(call.user(), Node.TYPE, "") && mayList(call.user(), Pod.TYPE, ""));
-  }
-
-  private List<Event> events(User user, ApiClient client, Pod pod) {
-    var namespace = pod.namespace();
-    var selection = new Selection(namespace, "", "involvedObject.uid=" + pod.uid());
-    return mayList(user, Event.TYPE, namespace) ? client.list(Event.TYPE, selection) : List.of();
-  }
-
-  private boolean mayList(User user, ObjectType<?> type, String namespace) {
-    return server.access().allows(Attributes.ofResource(user, "list", type.group(), type.plural(), namespace, ""));
+    return explainer.explain(pod, facts.mayList(Node.TYPE, "") && facts.mayList(Pod.TYPE, ""));
   }
 
   private Object service(ApiCall call) throws InterruptedException {

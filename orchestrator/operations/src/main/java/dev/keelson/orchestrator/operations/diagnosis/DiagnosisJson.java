@@ -1,0 +1,68 @@
+package dev.keelson.orchestrator.operations.diagnosis;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Diagnosis;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.workload.WorkloadsPage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Writes a diagnosis as the routes return it. */
+final class DiagnosisJson {
+  private static final int RELATED_MAX = 20;
+
+  private DiagnosisJson() {}
+
+  /** @param changes the last change before each finding; may be empty */
+  static ObjectNode of(Diagnosis diagnosis, List<Optional<ObjectNode>> changes) {
+    var json = JsonNodeFactory.instance.objectNode();
+    var findings = json.putArray("findings");
+    for (int i = 0; i < diagnosis.findings().size(); i++) {
+      findings.add(finding(diagnosis.findings().get(i), changes.isEmpty() ? Optional.empty() : changes.get(i)));
+    }
+    diagnosis.unchecked().forEach(json.putArray("unchecked")::add);
+    diagnosis.failed().forEach(json.putArray("failed")::add);
+    return json.put("more", diagnosis.more()).put("pending", diagnosis.pending());
+  }
+
+  /** A copy that also says what could not be checked. */
+  static ObjectNode andFailed(ObjectNode json, String sentence) {
+    var copy = json.deepCopy();
+    copy.withArrayProperty("failed").add(sentence);
+    return copy;
+  }
+
+  private static ObjectNode finding(Finding finding, Optional<ObjectNode> change) {
+    var json = JsonNodeFactory.instance.objectNode().put("code", finding.code())
+        .put("severity", finding.severity().name().toLowerCase(Locale.ROOT));
+    write(finding.object(), json.putObject("object"));
+    json.put("cause", WorkloadsPage.shortened(finding.cause()))
+        .put("remedy", WorkloadsPage.shortened(finding.remedy()));
+    finding.timing().since().ifPresent(since -> json.put("since", since.toString()));
+    var related = json.putArray("related");
+    // Pods last, so that many of them do not displace the ConfigMap that they lack.
+    finding.related().stream().sorted(Comparator.comparing(other -> other.is(Pod.TYPE))).limit(RELATED_MAX)
+        .forEach(other -> write(other, related.addObject()));
+    if (finding.related().size() > RELATED_MAX) {
+      json.put("relatedOmitted", finding.related().size() - RELATED_MAX);
+    }
+    var look = json.putObject("look").put("tab", finding.look().tab());
+    write(finding.look().object(), look.putObject("object"));
+    if (!finding.look().container().isEmpty()) {
+      look.put("container", finding.look().container()).put("previous", finding.look().previous());
+    }
+    change.ifPresent(found -> json.set("change", found));
+    return json;
+  }
+
+  /** The name of a missing object is whatever a user has written into a reference. */
+  private static void write(Ref ref, ObjectNode json) {
+    json.put("group", ref.group()).put("resource", ref.resource()).put("kind", ref.kind())
+        .put("namespace", ref.namespace()).put("name", WorkloadsPage.shortened(ref.name()));
+  }
+}

@@ -1,0 +1,156 @@
+package dev.keelson.orchestrator.operations.diagnosis;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.GoQuote;
+import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.history.ObjectName;
+import dev.keelson.orchestrator.history.read.LastChanges;
+import dev.keelson.orchestrator.operations.diagnosis.cluster.ClusterChecks;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Diagnosis;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Scope;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Source;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Survey;
+import dev.keelson.orchestrator.operations.diagnosis.service.ServiceChecks;
+import dev.keelson.orchestrator.operations.diagnosis.workload.WorkloadChecks;
+import dev.keelson.orchestrator.server.ApiServer;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.user.User;
+import dev.keelson.orchestrator.value.Names;
+import dev.keelson.orchestrator.view.ValueType;
+import dev.keelson.orchestrator.workload.WorkloadsPage;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the findings of all checks, each with the last change before it, within the user's permissions. */
+public final class FindingRoutes {
+  public static final String PATH = WorkloadsPage.FINDINGS_PATH;
+  private static final Logger LOG = LoggerFactory.getLogger(FindingRoutes.class);
+  private static final Duration RUN_MAX = Duration.ofSeconds(10);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(20);
+  /** The counts of workloads are in the same response, and must not wait for long. */
+  private static final Duration OVERVIEW_WAIT_MAX = Duration.ofSeconds(2);
+
+  private final ApiServer server;
+  private final InstantSource clock;
+  private final DiagnosisRuns runs;
+  private final Supplier<List<Check<?>>> checks;
+  private @Nullable Survey survey;
+
+  private FindingRoutes(ApiServer server, InstantSource clock, Supplier<List<Check<?>>> checks) {
+    this.server = server;
+    this.clock = clock;
+    this.runs = new DiagnosisRuns(clock);
+    this.checks = checks;
+  }
+
+  /** Close the result when the server stops. */
+  public static AutoCloseable addTo(ApiServer server, InstantSource clock) {
+    return addTo(server, clock, () ->
+        Stream.of(WorkloadChecks.all(), ServiceChecks.all(), ClusterChecks.all()).flatMap(List::stream).toList());
+  }
+
+  static AutoCloseable addTo(ApiServer server, InstantSource clock, Supplier<List<Check<?>>> checks) {
+    var added = new FindingRoutes(server, clock, checks);
+    server.routes().addSelfAuthorizing("GET", PATH, added::answer);
+    server.workloads().diagnoseWith(added::forOverview);
+    return added.runs;
+  }
+
+  private void answer(ApiCall call) {
+    var query = call.query();
+    var namespace = query.text("namespace");
+    if (!namespace.isEmpty() && !Names.label(namespace).isEmpty()) {
+      throw Refusals.badRequest("the parameter \"namespace\" must be the name of a namespace, or empty for all");
+    }
+    var source = source(call.user());
+    var json = Stream.of("group", "resource", "name").allMatch(parameter -> query.text(parameter).isEmpty())
+        ? diagnose(source, Scope.of(namespace), List.of(), WAIT_MAX)
+        : ofObject(source, new ObjectName(query.text("group"), query.text("resource"), namespace, query.text("name")));
+    call.replyBytes(200, "application/json", json.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private ObjectNode ofObject(CachedSource source, ObjectName named) {
+    var name = named.name();
+    if (named.resource().isEmpty() || name.isEmpty() || !Names.pathSegment(name).isEmpty()) {
+      throw Refusals.badRequest("name one object with the parameters \"group\", \"resource\" and \"name\"");
+    }
+    var resource = source.caches().resource(named.group(), named.resource()).orElseThrow(() -> Refusals.badRequest(
+        "this server does not store the resource " + GoQuote.quote(named.qualified()) + ", so it cannot diagnose it"));
+    if (resource.namespaced() && named.namespace().isEmpty()) {
+      throw Refusals.badRequest("the parameter \"namespace\" is required for " + named.qualified());
+    }
+    var type = new ObjectType<ApiObject>(resource.group(), resource.version().version(), resource.plural(),
+        resource.kind(), ValueType.struct(ApiObject::of));
+    var namespace = source.scoped(type, named.namespace());
+    server.access().require(source.attributes(new Source.Attempt(type, namespace, name)));
+    if (source.entry(type, namespace, name).isEmpty()) {
+      if (source.caches().read(type.group(), type.plural(), namespace, name).isEmpty()) {
+        throw Refusals.notFound(type.group(), type.plural(), name);
+      }
+      // It is so new that the cache does not have it yet.
+      return DiagnosisJson.of(new Diagnosis(List.of(), false, List.of(), List.of(), 1), List.of());
+    }
+    return diagnose(source, Scope.of(Ref.of(type, namespace, name)), List.of(ClusterChecks.ofAnyKind(type)), WAIT_MAX);
+  }
+
+  private ObjectNode forOverview(User user, String namespace) {
+    try {
+      return diagnose(source(user), Scope.of(namespace), List.of(), OVERVIEW_WAIT_MAX);
+    } catch (Refusal busy) {
+      return DiagnosisJson.of(Diagnosis.failure("There is no diagnosis yet: " + busy.text() + "."), List.of());
+    } catch (RuntimeException failure) {
+      LOG.warn("Failed to diagnose the workloads", failure);
+      return DiagnosisJson.of(Diagnosis.failure("The diagnosis failed; see the server's log."), List.of());
+    }
+  }
+
+  private CachedSource source(User user) {
+    return new CachedSource(server.caches(), server.access(), user);
+  }
+
+  private ObjectNode diagnose(CachedSource source, Scope scope, List<Check<?>> extra, Duration patience) {
+    return runs.get(source.user(), scope, patience, () -> {
+      var facts = new Facts(source, clock.instant());
+      long deadline = facts.now().plus(RUN_MAX).toEpochMilli();
+      var diagnosis = survey().run(facts, scope, extra,
+          () -> clock.millis() > deadline || Thread.currentThread().isInterrupted());
+      var granted = facts.granted();
+      return new DiagnosisRuns.Result(withChanges(source.user(), diagnosis),
+          () -> granted.stream().allMatch(source::allows));
+    });
+  }
+
+  /** The checks are loaded by the first request, not at the server's start. */
+  private synchronized Survey survey() {
+    if (survey == null) {
+      survey = new Survey(checks.get());
+    }
+    return survey;
+  }
+
+  private ObjectNode withChanges(User user, Diagnosis diagnosis) {
+    var problems = diagnosis.findings().stream().map(finding -> new LastChanges.Problem(finding.suspects().stream()
+        .map(ref -> new ObjectName(ref.group(), ref.resource(), ref.namespace(), ref.name())).toList(),
+        finding.timing().since())).toList();
+    try {
+      return DiagnosisJson.of(diagnosis, server.lastChanges().before(user, problems));
+    } catch (Refusal _) {
+      // Without a quorum, the caches still answer, but the store does not.
+      return DiagnosisJson.andFailed(DiagnosisJson.of(diagnosis, List.of()),
+          "The history cannot be read, so no changes are named.");
+    }
+  }
+}

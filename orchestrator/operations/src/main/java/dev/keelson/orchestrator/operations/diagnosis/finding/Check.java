@@ -1,0 +1,17 @@
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/**
+ * Looks for problems in objects of one kind. Both functions are pure.
+ *
+ * @param concerns whether an object can have a finding at any time, whatever the other objects are. The result is
+ *     remembered for each version, so that healthy objects are not parsed at each request.
+ * @param examine called only for the objects that the check concerns
+ */
+public record Check<T extends ApiObject>(
+    ObjectType<T> type, Predicate<T> concerns, BiFunction<T, Facts, List<Finding>> examine) {}

@@ -1,0 +1,179 @@
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.cache.entry.Entry;
+import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
+import dev.keelson.orchestrator.types.apps.v1.Deployment;
+import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.batch.v1.CronJob;
+import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import java.time.Instant;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The objects that one user may read. They are frozen, and have no managedFields. The namespace of a cluster-scoped
+ * object is empty. Lists parse an object each time that it is read, so stop early where possible. One thread.
+ */
+public final class Facts {
+  private static final String CERTIFICATE = "tls.crt";
+  private static final List<ObjectType<?>> CONTROLLERS = List.of(ReplicaSet.TYPE, Deployment.TYPE, StatefulSet.TYPE,
+      DaemonSet.TYPE, Job.TYPE, CronJob.TYPE, ReplicationController.TYPE);
+  /** Owner references may form a cycle. */
+  private static final int OWNERS_MAX = 4;
+
+  private final Source source;
+  private final Instant now;
+  private final Map<Source.Attempt, Boolean> decisions = new HashMap<>();
+  private final Map<Source.Attempt, EntryIndex> lists = new HashMap<>();
+  private final Set<String> unchecked = new TreeSet<>();
+
+  public Facts(Source source, Instant now) {
+    this.source = source;
+    this.now = now;
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  /** Empty if the object is absent, or if the user may not read it. */
+  public <T extends ApiObject> Optional<T> find(ObjectType<T> type, String namespace, String name) {
+    return noted(type, mayRead(type, namespace, name))
+        ? source.entry(type, namespace, name).map(entry -> view(type, entry)) : Optional.empty();
+  }
+
+  /** Whether the user may read the object, and it is absent. Parses nothing. */
+  public boolean isMissing(ObjectType<?> type, String namespace, String name) {
+    return noted(type, mayRead(type, namespace, name)) && source.entry(type, namespace, name).isEmpty();
+  }
+
+  /** Empty if the user may not list them. */
+  public <T extends ApiObject> Optional<List<T>> list(ObjectType<T> type, String namespace) {
+    return index(type, namespace).map(index -> views(type, index.all()));
+  }
+
+  /** Empty if the user may not list them. Selecting parses nothing. */
+  public <T extends ApiObject> Optional<List<T>> select(ObjectType<T> type, String namespace, LabelSelector selector) {
+    return index(type, namespace).map(index -> views(type, index.select(selector)));
+  }
+
+  /** The labels of each object, by its name. Empty if the user may not list them. Parses nothing. */
+  public Optional<Map<String, Map<String, String>>> labels(ObjectType<?> type, String namespace) {
+    return index(type, namespace).map(EntryIndex::labels);
+  }
+
+  /** The events of an object, in the order of their last writes. None if the user may not list events. */
+  public List<Event> events(ApiObject object) {
+    return index(Event.TYPE, object.namespace().isEmpty() ? "default" : object.namespace())
+        .map(index -> views(Event.TYPE, index.involving(object.uid()))).orElse(List.of());
+  }
+
+  /** The highest built-in controller of an object that exists and that the user may read, or else the object. */
+  public Ref topOwner(ObjectType<?> type, ApiObject object) {
+    return owners(type, object).getLast();
+  }
+
+  /** The object, and then its controllers up to {@link #topOwner}. */
+  public List<Ref> owners(ObjectType<?> type, ApiObject object) {
+    var chain = new ArrayList<Ref>();
+    addWithOwners(type, object, chain);
+    return chain;
+  }
+
+  private void addWithOwners(ObjectType<?> type, ApiObject object, List<Ref> chain) {
+    chain.add(Ref.of(type, object));
+    for (var owner : object.metadata().ownerReferences()) {
+      for (var kind : CONTROLLERS) {
+        if (owner.controller().orElse(false) && owner.kind().equals(kind.kind()) && chain.size() <= OWNERS_MAX) {
+          find(kind, object.namespace(), owner.name()).filter(found -> found.uid().equals(owner.uid()))
+              .ifPresent(found -> addWithOwners(kind, found, chain));
+        }
+      }
+    }
+  }
+
+  /** Unlike a refused read, this does not mark the resource as unchecked. */
+  public boolean mayList(ObjectType<?> type, String namespace) {
+    return allows(type, "", "") || allows(type, namespace, "");
+  }
+
+  /** Unlike a refused read, this does not mark the resource as unchecked. */
+  public boolean mayRead(ObjectType<?> type, String namespace, String name) {
+    return mayList(type, namespace) || allows(type, namespace, name);
+  }
+
+  /** The resources of which a read was refused. */
+  public List<String> unchecked() {
+    return List.copyOf(unchecked);
+  }
+
+  /** The permissions on which the results so far rest. */
+  public List<Source.Attempt> granted() {
+    return decisions.keySet().stream().filter(attempt -> decisions.getOrDefault(attempt, false)).toList();
+  }
+
+  /** Not parsed; none if the user may not list them. */
+  List<Entry> entries(ObjectType<?> type, String namespace) {
+    return index(type, namespace).map(EntryIndex::all).orElse(List.of());
+  }
+
+  boolean isNamespaced(ObjectType<?> type) {
+    return source.isNamespaced(type);
+  }
+
+  /** Of a Secret, checks get only the keys and the public certificate, so that no finding can quote a value. */
+  static <T extends ApiObject> T view(ObjectType<T> type, Entry entry) {
+    if (!type.group().isEmpty() || !type.plural().equals(Secret.TYPE.plural())) {
+      return type.view(entry.shared());
+    }
+    var secret = Secret.of(entry.tree());
+    secret.editMetadata().removeAnnotations().removeManagedFields(); // kubectl apply copies the values there
+    secret.tree().withObjectProperty(Secret.DATA_FIELD).properties().stream()
+        .filter(value -> !value.getKey().equals(CERTIFICATE)).forEach(value -> value.setValue(TextNode.valueOf("")));
+    return type.view(secret.json());
+  }
+
+  private boolean allows(ObjectType<?> type, String namespace, String name) {
+    return decisions.computeIfAbsent(new Source.Attempt(type, namespace, name), source::allows);
+  }
+
+  private boolean noted(ObjectType<?> type, boolean allowed) {
+    if (!allowed) {
+      unchecked.add(type.plural());
+    }
+    return allowed;
+  }
+
+  private Optional<EntryIndex> index(ObjectType<?> type, String namespace) {
+    return !noted(type, mayList(type, namespace)) ? Optional.empty() : Optional.of(lists.computeIfAbsent(
+        new Source.Attempt(type, namespace, ""), _ -> new EntryIndex(source.entries(type, namespace))));
+  }
+
+  private static <T extends ApiObject> List<T> views(ObjectType<T> type, List<Entry> entries) {
+    return new AbstractList<>() {
+      @Override
+      public T get(int index) {
+        return view(type, entries.get(index));
+      }
+
+      @Override
+      public int size() {
+        return entries.size();
+      }
+    };
+  }
+}

@@ -1,0 +1,114 @@
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One problem of one object. Findings with the same object, code and variant are reported as one.
+ *
+ * @param related the affected objects, and those that the cause names
+ * @param suspects the objects whose last change may have caused it; at first, the object itself
+ * @param roots the objects whose own findings explain this one
+ */
+public record Finding(
+    Problem problem, Ref object, Timing timing, Look look, List<Ref> related, List<Ref> suspects, List<Ref> roots) {
+  /** An error does not work now. A warning is likely to become an error, or may be intended. */
+  public enum Severity { ERROR, WARNING }
+
+  /** The cause and the remedy are one sentence each. */
+  public record Problem(String code, String variant, Severity severity, String cause, String remedy) {}
+
+  /** Until {@code due}, the state is normal progress, and only counted */
+  public record Timing(Optional<Instant> since, Instant due) {}
+
+  public static Finding error(String code, Ref object, String cause, String remedy) {
+    return of(new Problem(code, "", Severity.ERROR, cause, remedy), object);
+  }
+
+  public static Finding warning(String code, Ref object, String cause, String remedy) {
+    return of(new Problem(code, "", Severity.WARNING, cause, remedy), object);
+  }
+
+  private static Finding of(Problem problem, Ref object) {
+    return new Finding(problem, object, new Timing(Optional.empty(), Instant.MIN), Look.summary(object), List.of(),
+        List.of(object), List.of());
+  }
+
+  /** When it began. Later changes are not named as its cause, so leave it out if it is not known. */
+  public Finding since(Instant began) {
+    var known = Optional.of(began).filter(Instant.EPOCH::isBefore); // an absent time reads as Go's zero time
+    return new Finding(problem, object, new Timing(known, timing.due()), look, related, suspects, roots);
+  }
+
+  /** Sets the end of the grace period. */
+  public Finding pendingUntil(Instant due) {
+    return new Finding(problem, object, new Timing(timing.since(), due), look, related, suspects, roots);
+  }
+
+  /** Keeps it apart from other findings with its object and code, for example by the name of a container. */
+  public Finding variant(String variant) {
+    return new Finding(new Problem(code(), variant, severity(), cause(), remedy()), object, timing, look, related,
+        suspects, roots);
+  }
+
+  public Finding lookAt(Look place) {
+    return new Finding(problem, object, timing, place, related, suspects, roots);
+  }
+
+  public Finding relatedTo(Ref other) {
+    return relatedTo(List.of(other));
+  }
+
+  public Finding relatedTo(Collection<Ref> others) {
+    return new Finding(problem, object, timing, look, union(related, others), suspects, roots);
+  }
+
+  public Finding suspecting(Ref other) {
+    return suspecting(List.of(other));
+  }
+
+  public Finding suspecting(Collection<Ref> others) {
+    return new Finding(problem, object, timing, look, related, union(suspects, others), roots);
+  }
+
+  /** For what no change has caused, such as an expiry. */
+  public Finding withoutSuspects() {
+    return new Finding(problem, object, timing, look, related, List.of(), roots);
+  }
+
+  public Finding consequenceOf(Ref other) {
+    return consequenceOf(List.of(other));
+  }
+
+  /** It is left out if another finding, at least as severe, is on one of these objects or was found in one. */
+  public Finding consequenceOf(Collection<Ref> others) {
+    return new Finding(problem, object, timing, look, related, suspects, union(roots, others));
+  }
+
+  public String code() {
+    return problem.code();
+  }
+
+  public Severity severity() {
+    return problem.severity();
+  }
+
+  public String cause() {
+    return problem.cause();
+  }
+
+  public String remedy() {
+    return problem.remedy();
+  }
+
+  public boolean isPending(Instant now) {
+    return now.isBefore(timing.due());
+  }
+
+  private static List<Ref> union(List<Ref> first, Collection<Ref> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+}

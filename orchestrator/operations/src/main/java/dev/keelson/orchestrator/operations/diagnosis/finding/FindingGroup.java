@@ -1,0 +1,96 @@
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Findings that are reported as one, such as those of the pods of a Deployment. One thread. */
+final class FindingGroup {
+  private final Finding first;
+  private final boolean pending;
+  /** The objects that have the problem, with their controllers. */
+  private final Set<Ref> sites = new LinkedHashSet<>();
+  private final Set<Ref> related = new LinkedHashSet<>();
+  private final Set<Ref> suspects = new LinkedHashSet<>();
+  private final Set<List<Ref>> rootsOfEach = new LinkedHashSet<>();
+  /** The sites of its consequences. */
+  private final Set<Ref> affected = new HashSet<>();
+  private Optional<Instant> since = Optional.empty();
+  private @Nullable FindingGroup cause;
+
+  FindingGroup(Finding first, boolean pending) {
+    this.first = first;
+    this.pending = pending;
+    sites.add(first.object());
+  }
+
+  /** @param owners the examined object, and then its controllers */
+  void add(Finding finding, List<Ref> owners) {
+    sites.addAll(owners);
+    related.addAll(finding.related());
+    related.add(owners.getFirst());
+    suspects.addAll(finding.suspects());
+    rootsOfEach.add(finding.roots());
+    since = Stream.concat(since.stream(), finding.timing().since().stream()).min(Comparator.naturalOrder());
+  }
+
+  Finding first() {
+    return first;
+  }
+
+  boolean isPending() {
+    return pending;
+  }
+
+  Set<Ref> sites() {
+    return sites;
+  }
+
+  boolean isConsequence() {
+    return cause != null;
+  }
+
+  boolean hasConsequences() {
+    return !affected.isEmpty();
+  }
+
+  /** Becomes a consequence only if each of its findings is explained: one lost node must not hide the other pods. */
+  void explainBy(Map<Ref, List<FindingGroup>> bySite) {
+    var causes = new LinkedHashSet<FindingGroup>();
+    for (var roots : rootsOfEach) {
+      var found = roots.stream().flatMap(root -> bySite.getOrDefault(root, List.of()).stream())
+          .map(FindingGroup::rootCause)
+          .filter(other -> !other.equals(this) && other.first.severity().compareTo(first.severity()) <= 0).toList();
+      if (found.isEmpty()) {
+        return;
+      }
+      causes.addAll(found);
+    }
+    cause = causes.getFirst();
+    for (var each : causes) {
+      each.related.add(first.object());
+      each.affected.addAll(sites);
+      each.affected.addAll(affected);
+    }
+  }
+
+  private FindingGroup rootCause() {
+    return cause == null ? this : cause.rootCause();
+  }
+
+  boolean touches(Scope scope) {
+    return Stream.of(sites, related, affected).flatMap(Set::stream).anyMatch(scope::includes);
+  }
+
+  Finding merged() {
+    return new Finding(first.problem(), first.object(), new Finding.Timing(since, first.timing().due()), first.look(),
+        related.stream().filter(other -> !other.equals(first.object())).toList(), List.copyOf(suspects), first.roots());
+  }
+}

@@ -1,0 +1,61 @@
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects the results of checks, merges them, drops mere consequences and sorts the rest. One thread. */
+final class Findings {
+  static final int REPORTED_MAX = 100;
+  private static final int GROUPS_MAX = 2_000;
+  /** It does not depend on times, so that rows do not move between two polls. */
+  private static final Comparator<FindingGroup> ORDER =
+      Comparator.comparing((FindingGroup group) -> group.first().severity())
+          .thenComparing(group -> !group.hasConsequences())
+          .thenComparing(group -> group.first().object().namespace())
+          .thenComparing(group -> group.first().object().name());
+
+  private final Map<Key, FindingGroup> groups = new LinkedHashMap<>();
+  private final Instant now;
+  private boolean overflowed;
+
+  private record Key(Ref object, String code, String variant, Finding.Severity severity, boolean pending) {}
+
+  Findings(Instant now) {
+    this.now = now;
+  }
+
+  /** @param owners the examined object, and then its controllers */
+  void add(Finding finding, List<Ref> owners) {
+    boolean pending = finding.isPending(now);
+    var key = new Key(finding.object(), finding.code(), finding.problem().variant(), finding.severity(), pending);
+    // Errors have room of their own, so that a large rollout cannot crowd them out.
+    int room = pending || finding.severity() == Finding.Severity.WARNING ? GROUPS_MAX / 2 : GROUPS_MAX;
+    if (groups.size() < room || groups.containsKey(key)) {
+      groups.computeIfAbsent(key, _ -> new FindingGroup(finding, pending)).add(finding, owners);
+    } else {
+      overflowed = true;
+    }
+  }
+
+  /** Call it once. */
+  Diagnosis conclude(Scope scope, List<String> unchecked, List<String> failed) {
+    var bySite = new HashMap<Ref, List<FindingGroup>>();
+    groups.values().stream().filter(group -> !group.isPending()).forEach(group ->
+        group.sites().forEach(site -> bySite.computeIfAbsent(site, _ -> new ArrayList<>()).add(group)));
+    // In reverse, so that of two findings that explain each other, that of the earlier check stays.
+    List.copyOf(groups.values()).reversed().forEach(group -> group.explainBy(bySite));
+    var shown = groups.values().stream().filter(group -> !group.isConsequence() && group.touches(scope)).toList();
+    var due = shown.stream().filter(group -> !group.isPending()).sorted(ORDER).toList();
+    var pending = new HashSet<Ref>();
+    shown.forEach(group -> pending.add(group.first().object()));
+    due.forEach(group -> pending.remove(group.first().object()));
+    return new Diagnosis(due.stream().limit(REPORTED_MAX).map(FindingGroup::merged).toList(),
+        overflowed || due.size() > REPORTED_MAX, unchecked, failed, pending.size());
+  }
+}

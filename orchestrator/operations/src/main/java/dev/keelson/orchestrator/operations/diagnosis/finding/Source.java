@@ -1,0 +1,20 @@
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import dev.keelson.orchestrator.cache.entry.Entry;
+import dev.keelson.orchestrator.types.ObjectType;
+import java.util.List;
+import java.util.Optional;
+
+/** All objects of the cluster, and one user's permissions. An empty namespace stands for all, or for none. */
+public interface Source {
+  boolean allows(Attempt attempt);
+
+  boolean isNamespaced(ObjectType<?> type);
+
+  List<Entry> entries(ObjectType<?> type, String namespace);
+
+  Optional<Entry> entry(ObjectType<?> type, String namespace, String name);
+
+  /** A get or, if the name is empty, a list. */
+  record Attempt(ObjectType<?> type, String namespace, String name) {}
+}

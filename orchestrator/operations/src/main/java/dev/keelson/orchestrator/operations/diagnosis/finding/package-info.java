@@ -1,0 +1,12 @@
+/**
+ * What a check reads and returns, and how the results of all checks are combined.
+ *
+ * <p>Enter at {@link dev.keelson.orchestrator.operations.diagnosis.finding.Check}. Facts belong to the thread of one
+ * diagnosis. The survey remembers, under a lock, which checks each cached object concerns.
+ *
+ * <p>Must not know: the checks, the history, HTTP.
+ */
+@NullMarked
+package dev.keelson.orchestrator.operations.diagnosis.finding;
+
+import org.jspecify.annotations.NullMarked;
