@@ -10,8 +10,8 @@ final class CommandGroups {
   private static final List<Group> GROUPS = List.of(
       new Group("Start a cluster", List.of("init", "join", "check", "up")),
       new Group("Operate a cluster",
-          List.of("status", "console", "history", "token", "backup", "volumes", "certs", "secrets", "addons", "crictl",
-              "images", "upgrade", "remove", "reset")),
+          List.of("status", "console", "why", "history", "token", "backup", "volumes", "certs", "secrets", "addons",
+              "crictl", "images", "upgrade", "remove", "reset")),
       new Group("Recover from a failure", List.of("restore", "rejoin", "support-bundle")),
       new Group("Use the local cluster of \"keelson up\"", List.of("down", "ssh", "ip")),
       new Group("Follow a tutorial", List.of("lab", "kubectl")),

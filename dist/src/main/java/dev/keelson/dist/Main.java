@@ -13,6 +13,7 @@ import dev.keelson.dist.console.ConsoleCommand;
 import dev.keelson.dist.history.HistoryCommand;
 import dev.keelson.dist.images.ImagesCommand;
 import dev.keelson.dist.training.ModuleClasses;
+import dev.keelson.dist.why.WhyCommand;
 import dev.keelson.localcluster.command.DownCommand;
 import dev.keelson.localcluster.command.IpCommand;
 import dev.keelson.localcluster.command.SshCommand;
@@ -90,6 +91,7 @@ public final class Main implements Callable<Integer> {
       UpgradeCommand.class,
       AnyClusterVolumes.class,
       AddonsCommand.class,
+      WhyCommand.class,
       HistoryCommand.class,
       CrictlCommand.class,
       AnyClusterStatus.class,
