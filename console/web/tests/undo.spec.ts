@@ -1,6 +1,6 @@
-import type {Page} from '@playwright/test';
+import type {Page, Route} from '@playwright/test';
 import {button, confirmDialog} from './editing';
-import {busyboxPod, expect, test} from './fixtures';
+import {busyboxPod, busyboxSpec, expect, test} from './fixtures';
 import {trackReviews} from './reviews';
 
 const ALICE = ['--as=alice', '--as-group=system:masters'];
@@ -8,6 +8,13 @@ const data = (values: object) => ['-p', JSON.stringify({data: values})];
 const settings = (name: string) => ({apiVersion: 'v1', kind: 'ConfigMap', metadata: {name}, data: {a: 'old'}});
 const changes = (page: Page, hasText: string | RegExp) =>
   page.getByRole('region', {name: 'Changes'}).getByRole('listitem').filter({hasText});
+
+async function reviewUndoOfAlice(page: Page, namespace: string): Promise<void> {
+  await page.goto(`/ui/history?namespace=${namespace}`);
+  await button(page, 'Undo a user\'s changes').click();
+  await page.getByRole('dialog').getByRole('combobox').selectOption('alice');
+  await button(page, 'Review').click();
+}
 
 test('a finding names the change that caused it, and undoes it', async ({page, viewer, namespace, apply, kubectl}) => {
   await apply(busyboxPod('web'));
@@ -73,16 +80,45 @@ test('all changes of one user are undone, except those excluded', async ({page, 
   await kubectl(...ALICE, 'create', 'configmap', 'added');
   await kubectl(...ALICE, 'create', 'configmap', 'kept');
   await kubectl('patch', 'configmap', 'edited', ...data({b: 'mine'}));
-  await page.goto(`/ui/history?namespace=${namespace}`);
-  await button(page, 'Undo a user\'s changes').click();
-  await page.getByRole('dialog').getByRole('combobox').selectOption('alice');
-  await button(page, 'Review').click();
+  await reviewUndoOfAlice(page, namespace);
   await page.getByRole('region', {name: 'ConfigMap kept'}).getByLabel('Include').uncheck();
   await expect(page.getByRole('dialog')).toContainText('3 of 4 objects included');
   await confirmDialog(page, 'Undo');
   expect(await kubectl('get', 'configmaps', '--field-selector=metadata.name!=kube-root-ca.crt', '-o',
     'jsonpath={range .items[*]}{.metadata.name}:{.data.a}:{.data.b};{end}'))
     .toBe('edited:old:mine;kept::;removed:old:;');
+});
+
+test('a pod returns together with its service account, but not without', async ({page, namespace, apply, kubectl}) => {
+  await kubectl('create', 'serviceaccount', 'robot');
+  const spec = {...busyboxSpec({main: 'true'}), serviceAccountName: 'robot', schedulerName: 'none'};
+  await apply({apiVersion: 'v1', kind: 'Pod', metadata: {name: 'web'}, spec});
+  await kubectl(...ALICE, 'delete', 'pod/web', 'serviceaccount/robot');
+  await reviewUndoOfAlice(page, namespace);
+  await expect(page.getByRole('region', {name: 'Pod web'})).toContainText('only after ServiceAccount robot');
+  const account = page.getByRole('region', {name: 'ServiceAccount robot'}).getByLabel('Include', {exact: true});
+  await account.uncheck();
+  await expect(button(page.getByRole('dialog'), 'Undo')).toBeDisabled();
+  await account.check();
+  await confirmDialog(page, 'Undo');
+  expect(await kubectl('get', 'pod/web', '-o', 'jsonpath={.spec.serviceAccountName}')).toBe('robot');
+});
+
+test('a cancelled undo starts no further step', async ({page, namespace, apply, kubectl}) => {
+  await apply(settings('edited'));
+  await kubectl(...ALICE, 'patch', 'configmap', 'edited', ...data({a: 'hers'}));
+  await kubectl(...ALICE, 'create', 'configmap', 'added');
+  const held: Route[] = [];
+  await page.route(url => url.pathname.endsWith('/configmaps/edited') && !url.searchParams.has('dryRun'),
+    route => void held.push(route));
+  await reviewUndoOfAlice(page, namespace);
+  await button(page.getByRole('dialog'), 'Undo').click();
+  await expect.poll(() => held.length).toBe(1);
+  await button(page, 'Cancel').click();
+  await expect(page.locator('main dialog')).toHaveCount(0);
+  await held[0]?.continue();
+  await expect(page.getByText('Stopped after 1 of 2 objects')).toBeVisible();
+  expect(await kubectl('get', 'configmaps', '-o=name')).toContain('added');
 });
 
 test('what goes with a namespace is attributed to who deleted that', async ({page, namespace, apply, kubectl}) => {

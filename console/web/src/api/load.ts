@@ -1,4 +1,4 @@
-import {useEffect, useMemo, useRef, useState} from 'preact/hooks';
+import {useEffect, useLayoutEffect, useMemo, useRef, useState} from 'preact/hooks';
 import {asError, backoff, isTransient, pause, untilVisible} from './http';
 
 /** Neither field is set while the first request runs. After a transient error, the last data is kept. */
@@ -67,4 +67,11 @@ async function repeat<T>(
     await Promise.all([pause(wait, waiting.signal), pause(GAP_MILLISECONDS, signal)]);
     await untilVisible(waiting.signal);
   }
+}
+
+/** Aborts when the component is removed, so that closing a dialog stops its work. */
+export function useLifetime(): AbortSignal {
+  const [abort] = useState(() => new AbortController());
+  useLayoutEffect(() => () => abort.abort(), []);
+  return abort.signal;
 }

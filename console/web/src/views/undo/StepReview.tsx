@@ -17,6 +17,8 @@ interface Props {
   /** Whether it is the only step of its plan. */
   isAlone: boolean;
   isChosen: boolean;
+  /** The earlier step without which its dry run cannot succeed. */
+  awaited?: Step;
   onChoose: (isChosen: boolean) => void;
 }
 
@@ -30,14 +32,14 @@ export function needsConsent({action, conflicts, warnings}: Step): boolean {
   return conflicts.length > 0 || (action === 'delete' && warnings.length > 0);
 }
 
-export function StepReview({trial: {step, written, error}, isAlone, isChosen, onChoose}: Props): JSX.Element {
-  const {object: {kind, name}, action, changes, live, result, conflicts, warnings} = step;
+export function StepReview({trial: {step, written, error}, isAlone, isChosen, awaited, onChoose}: Props): JSX.Element {
+  const {object: {kind, namespace, name}, action, changes, live, result, conflicts, warnings} = step;
   const [label, tone] = ACTIONS[action];
   const [change] = changes;
   return <section class="stack undo-step" aria-label={`${kind} ${name}`}>
     <header class="row">
       <Badge tone={tone}>{label}</Badge>
-      <h3>{kind} {name}</h3>
+      <h3>{kind} {name}{isAlone && namespace && ` in ${namespace}`}</h3>
       <span class="muted small">{changes.length > 1 ? `${changes.length} changes`
         : change?.user && <>{describe(change).verb} by <Author change={change} />, <When change={change} /></>}</span>
       {action !== 'none' && (!isAlone || needsConsent(step)) && <label class="row">
@@ -48,7 +50,9 @@ export function StepReview({trial: {step, written, error}, isAlone, isChosen, on
     {conflicts.length > 0 && <Notice tone="bad" title="Conflicts">
       <ul class="review-list">{conflicts.map(conflict => <li>{conflict}</li>)}</ul>
     </Notice>}
-    {error && <Rejection error={error} />}
+    {awaited ? <Notice tone="info">
+      It can be checked only after {awaited.object.kind} {awaited.object.name} has been created.
+    </Notice> : error && <Rejection error={error} />}
     {error && isAlone && action === 'create' && result
       && <div><button type="button" onClick={() => editAsNew(result)}>Edit before creating</button></div>}
     {action === 'none' ? <p class="muted">{warnings.join(' ')}</p> : <>

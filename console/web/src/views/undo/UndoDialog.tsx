@@ -1,14 +1,14 @@
 import './undo.css';
 import type {JSX} from 'preact';
-import {useEffect, useRef, useState} from 'preact/hooks';
+import {useState} from 'preact/hooks';
 import {asError} from '../../api/http';
-import {useLoad} from '../../api/load';
+import {useLifetime, useLoad} from '../../api/load';
 import {Confirm} from '../../ui/Confirm';
 import {count} from '../../ui/format';
 import {Async, Empty} from '../../ui/states';
 import {toast} from '../../ui/toasts';
-import {clockTime, objectKey, revisionAndTime} from '../history/change';
-import {apply, rehearse, type Goal, type Trial} from './plan';
+import {clockTime, isDeletion, objectKey, revisionAndTime} from '../history/change';
+import {apply, prerequisiteOf, rehearse, type Goal, type Step, type Trial} from './plan';
 import {StepReview, needsConsent} from './StepReview';
 
 interface Props {
@@ -23,17 +23,18 @@ export default function UndoDialog({goal, onDone, onClose}: Props): JSX.Element 
   const loaded = useLoad(signal => rehearse(goal, signal), [goal, failures]);
   // A choice belongs to one trial, so it does not carry over to a new plan.
   const [choices, setChoices] = useState(new Map<Trial, boolean>());
-  const isOpen = useRef(true);
-  useEffect(() => () => void (isOpen.current = false), []);
+  const lifetime = useLifetime();
   const possible = loaded.data?.filter(({step}) => step.action !== 'none') ?? [];
   const chosen = possible.filter(trial => choices.get(trial) ?? !needsConsent(trial.step));
-  const isRejected = chosen.some(({error}) => error);
+  const awaitedBy = (trial: Trial): Step | undefined => trial.error
+    && prerequisiteOf(trial, possible.slice(0, possible.indexOf(trial)).filter(each => chosen.includes(each)));
+  const isRejected = chosen.some(trial => trial.error && !awaitedBy(trial));
   const {title, verb, intro, success} = wordsOf(goal, chosen.length);
 
   async function confirm(): Promise<void> {
-    await apply(goal, chosen.map(({step}) => step)).catch((cause: unknown) => {
+    await apply(goal, chosen.map(({step}) => step), lifetime).catch((cause: unknown) => {
       setFailures(failures + 1);
-      if (!isOpen.current) {
+      if (lifetime.aborted) {
         toast(asError(cause).message, 'bad');
       }
       throw cause;
@@ -49,7 +50,8 @@ export default function UndoDialog({goal, onDone, onClose}: Props): JSX.Element 
       <p class="muted">{intro}</p>
       {trials.length === 0 && <Empty title="Nothing to undo">The history has no such changes.</Empty>}
       {trials.map(trial => <StepReview key={objectKey(trial.step.object)} trial={trial} isAlone={trials.length === 1}
-        isChosen={chosen.includes(trial)} onChoose={choice => setChoices(new Map(choices).set(trial, choice))} />)}
+        isChosen={chosen.includes(trial)} awaited={awaitedBy(trial)}
+        onChoose={choice => setChoices(new Map(choices).set(trial, choice))} />)}
     </>}</Async></div>
     {possible.length > 1 && <p class="muted small" role="status">
       {chosen.length} of {possible.length} objects included.
@@ -70,7 +72,8 @@ function wordsOf(goal: Goal, objects: number): Record<'title' | 'verb' | 'intro'
   const {kind, name} = 'undo' in goal ? goal.undo : goal.restore;
   return 'undo' in goal ? {
     title: `Undo this change to ${kind} ${name}?`, verb: 'Undo', success: `Change to ${kind} ${name} undone.`,
-    intro: `Later changes to other fields stay. ${dryRun}`,
+    intro: goal.undo.operation === 'create' ? 'This change created the object, so undoing it deletes the object.'
+      : isDeletion(goal.undo) ? dryRun : `Later changes to other fields stay. ${dryRun}`,
   } : {
     title: `Restore ${kind} ${name}?`, verb: 'Restore', success: `${kind} ${name} restored.`,
     intro: `The object goes back to revision ${revisionAndTime(goal.restore)}. ${dryRun}`,

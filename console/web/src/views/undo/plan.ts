@@ -40,11 +40,20 @@ export async function rehearse(goal: Goal, signal: AbortSignal): Promise<Trial[]
   return trials;
 }
 
-/** Stops at the first step that fails. */
-export async function apply(goal: Goal, steps: Step[]): Promise<void> {
+/** A dry run creates nothing, so it fails for an object that needs one that an earlier step creates. */
+export function prerequisiteOf({error}: Trial, earlier: Trial[]): Step | undefined {
+  return error && earlier.map(({step}) => step)
+    .find(({action, object}) => action === 'create' && error.message.includes(`"${object.name}" not found`));
+}
+
+/** Stops at the first step that fails. Once the signal aborts, it starts no further step. */
+export async function apply(goal: Goal, steps: Step[], signal: AbortSignal): Promise<void> {
   for (const [done, step] of steps.entries()) {
+    const progress = steps.length > 1 ? `Stopped after ${done} of ${steps.length} objects. ` : '';
+    if (signal.aborted) {
+      throw new Error(`${progress}The rest was cancelled.`);
+    }
     await perform(goal, step, false).catch((cause: unknown) => {
-      const progress = steps.length > 1 ? `Stopped after ${done} of ${steps.length} objects. ` : '';
       throw new Error(`${progress}${step.object.kind} ${step.object.name}: ${asError(cause).message}`);
     });
   }
