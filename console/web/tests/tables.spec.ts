@@ -45,12 +45,14 @@ test('a row shows its status and its cause, also on a phone', async ({page, name
   const name = 'a-pod-with-a-name-that-is-wider-than-a-phone-5d8f7c9b64-x2x7k';
   await apply(pendingPod(name), pendingPod('other'));
   const findings = [{
-    severity: 'error', cause: MARKUP, object: {group: 'apps', resource: 'deployments', namespace, name: 'other'},
+    severity: 'error', cause: MARKUP,
+    object: {group: 'apps', resource: 'deployments', kind: 'Deployment', namespace, name: 'other'},
     related: [{group: '', resource: 'pods', namespace, name}],
   }];
-  await page.route(/v1\/findings/, route => route.fulfill({json: {findings}}));
+  await page.route(/v1\/findings/, route => route.fulfill({json: {findings, more: true, failed: []}}));
   await page.goto(`/ui/r/core/pods?search=${namespace}`);
-  await expect(rowOf(page, name)).toContainText(MARKUP);
+  await expect(rowOf(page, name)).toContainText(`Deployment other: ${MARKUP}`);
+  await expect(page.getByText('There are more than the server lists')).toBeVisible();
   await expect(rowOf(page, 'other')).not.toContainText(MARKUP);
   await page.setViewportSize(PHONE);
   for (const text of [name, 'Pending', MARKUP]) {

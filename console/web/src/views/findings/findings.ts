@@ -35,10 +35,14 @@ export interface Diagnosis {
   pending: number;
 }
 
-/** The findings of a namespace, or those that affect one object. The data is null if the server has no diagnosis. */
-export function useDiagnosis(namespace: string, object?: Named, period = 3000): Loaded<Diagnosis | null> {
+/**
+ * The findings of a namespace, or those that affect one object. The data is null if the server has no diagnosis.
+ * The namespace is "" for the whole cluster, and undefined to request nothing.
+ */
+export function useDiagnosis(namespace: string | undefined, object?: Named, period = 3000): Loaded<Diagnosis | null> {
   const {group, resource, name} = object ?? {};
-  return useOptionalRoute(withQuery('/keelson/v1/findings', {namespace, group, resource, name}), period);
+  const path = withQuery('/keelson/v1/findings', {namespace, group, resource, name});
+  return useOptionalRoute(namespace === undefined ? undefined : path, period);
 }
 
 export function toneOfFinding({severity}: Finding): Tone {

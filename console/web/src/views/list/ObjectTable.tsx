@@ -4,10 +4,10 @@ import {useAllowed} from '../../api/access';
 import type {Selection} from '../../api/live';
 import type {Kind} from '../../api/types';
 import {useParameter} from '../../app/location';
-import {useDiagnosis, type Finding} from '../findings/findings';
 import {operationsFor} from '../object/actions/operations';
 import {useAddedColumns, type UsageCell} from './addedColumns';
 import {shownColumns, sorted, widthsOf} from './columns';
+import {useRowFindings} from './rowFindings';
 import {RowMenu} from './RowMenu';
 import {RowTable} from './RowTable';
 import {useSelection} from './selection';
@@ -26,8 +26,6 @@ interface Props {
   children: ComponentChildren;
 }
 
-const DIAGNOSIS_PERIOD = 10_000;
-
 /** The server's table with usage, findings, and actions on a row or a selection. */
 export function ObjectTable({kind, table, scope, search = '', wide, usageCell, children}: Props): JSX.Element {
   const {namespace = ''} = scope;
@@ -40,8 +38,7 @@ export function ObjectTable({kind, table, scope, search = '', wide, usageCell, c
   const widths = useMemo(() => widthsOf(columns, table.rows), [columns, table.rows]);
   const all = useMemo(() => sorted(table.rows, columns, order), [table.rows, columns, order]);
   const rows = useMemo(() => matching(all, search), [all, search]);
-  const diagnosis = useDiagnosis(namespace, undefined, DIAGNOSIS_PERIOD).data;
-  const findings = useMemo(() => byRow(kind, diagnosis?.findings ?? []), [diagnosis]);
+  const {findings, gap} = useRowFindings(kind, namespace);
   const operations = useAllowed(isEvents ? [] : operationsFor(kind), each => each.needs(kind, namespace)) ?? [];
   const selection = useSelection(rows);
   const [menu, setMenu] = useState<{row: Row; anchor: HTMLElement}>();
@@ -53,14 +50,7 @@ export function ObjectTable({kind, table, scope, search = '', wide, usageCell, c
     {rows.length === 0 ? children : <RowTable kind={kind} columns={columns} widths={widths} rows={rows} search={search}
       order={order} onOrder={setOrder} findings={findings} selection={operations.length > 0 ? selection : undefined}
       onMenu={isEvents ? undefined : toggleMenu} />}
+    {gap && rows.length > 0 && <p class="table-gap muted small">Not all problems may be marked. {gap}</p>}
     {menu && <RowMenu key={menu.row.key} kind={kind} {...menu} onClose={() => setMenu(undefined)} />}
   </>;
-}
-
-/** The first, and so the gravest, finding of each row. A pod has that of its workload, but not that of a Service. */
-function byRow({group, resource}: Kind, findings: Finding[]): Map<string, Finding> {
-  return new Map(findings.toReversed().flatMap(finding =>
-    [finding.object, ...resource === 'pods' && finding.object.resource !== 'services' ? finding.related : []]
-      .filter(each => each.group === group && each.resource === resource)
-      .map(({namespace = '', name}) => [`${namespace}/${name}`, finding] as const)));
 }
