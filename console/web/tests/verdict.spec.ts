@@ -42,6 +42,12 @@ test('an incomplete diagnosis is not called healthy', async ({page}) => {
   await expect(health(page)).toContainText('This server has no diagnosis');
 });
 
+test('a namespace that does not exist is not called healthy', async ({page}) => {
+  await page.route(url => url.pathname === WORKLOADS, route => route.continue());
+  await page.goto('/ui/?namespace=misspelled');
+  await expect(health(page).getByRole('heading')).toHaveText('The namespace misspelled does not exist');
+});
+
 test('a good verdict does not outlast a server that fails', async ({page}) => {
   await expectVerdict(page, 'Everything in default is healthy');
   await respond(page, WORKLOADS, {message: 'The store does not respond.'}, 503);

@@ -1,7 +1,9 @@
 import './overview.css';
 import type {JSX} from 'preact';
+import {core} from '../../api/paths';
 import {useNamespace} from '../../app/location';
 import {Page} from '../../ui/layout';
+import {useReadableObject} from '../object/summary/readable';
 import {FailoversCard} from './FailoversCard';
 import {Members} from './Members';
 import {useNodes} from './nodes';
@@ -21,8 +23,11 @@ export default function OverviewPage(): JSX.Element {
   const nodes = useNodes();
   const workloads = useWorkloads(namespace);
   const upgrade = useUpgrade();
+  const isEmpty = workloads.data?.kinds.every(({total}) => total === 0);
+  const isAbsent = useReadableObject(core('namespaces'), undefined, isEmpty ? namespace : undefined) === null;
   return <Page title="Overview">
-    <Verdict status={status} nodes={nodes} workloads={workloads} upgrade={upgrade} namespace={namespace} />
+    <Verdict status={status} nodes={nodes} workloads={workloads} upgrade={upgrade} namespace={namespace}
+      isAbsent={isAbsent} />
     <div class="overview">
       <div class="stack overview-cluster">
         {upgrade.data && !isOver(upgrade.data) && <UpgradeCard upgrade={upgrade.data} />}

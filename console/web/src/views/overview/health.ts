@@ -16,6 +16,8 @@ export interface Sources {
   workloads: Loaded<Workloads | null>;
   upgrade: Loaded<Upgrade | null>;
   namespace: string;
+  /** True if the namespace is known not to exist. */
+  isAbsent: boolean;
 }
 
 /** A hidden tab does not poll, and a slow server reports no error for a while. */
@@ -44,6 +46,9 @@ export function verdictOf(sources: Sources, problems: Tone[], now: number): [Ton
   if (all.some(({data}) => data === undefined) || now - received > FRESH_MILLISECONDS) {
     return ['neutral', 'Checking…'];
   }
+  if (sources.isAbsent) {
+    return ['neutral', `The namespace ${namespace} does not exist`];
+  }
   if (kinds?.length === 0) {
     return ['neutral', `You may not list workloads in ${namespace || 'all namespaces'}`];
   }
@@ -53,19 +58,21 @@ export function verdictOf(sources: Sources, problems: Tone[], now: number): [Ton
   if (diagnosis?.pending) {
     return ['info', `Waiting for ${count(diagnosis.pending, 'object')}${scope}`];
   }
-  return caveatsOf(sources).length || kinds?.some(({failing}) => failing)
+  return caveatsOf(sources).length
     ? ['neutral', `No problems found${scope}`] : ['good', `Everything${scope} is healthy`];
 }
 
 /** Why the list of problems may be incomplete. */
 export function caveatsOf({status, nodes, workloads, upgrade, namespace}: Sources): string[] {
-  const diagnosis = workloads.data?.diagnosis;
+  const {diagnosis, kinds = []} = workloads.data ?? {};
   const errors = new Set([status, nodes, workloads, upgrade].flatMap(({error}) => error?.message ?? []));
   return [
     errors.size > 0 && `This page may be out of date: ${[...errors].join(' ')}`,
     workloads.data !== undefined && !diagnosis
       && 'This server has no diagnosis, so Services, volumes and configuration are not checked.',
     !namespace && status.data === null && 'The members of the cluster are not checked.',
+    diagnosis?.findings.length === 0 && !diagnosis.pending && kinds.some(({failing}) => failing)
+      && 'Some workloads report a failure for which the diagnosis has no finding.',
     ...diagnosis ? gapsOf(diagnosis, nodes.data ?? []) : [],
   ].filter(each => each !== false);
 }
