@@ -1,11 +1,12 @@
 import type {JSX} from 'preact';
-import {useLayoutEffect, useMemo, useState} from 'preact/hooks';
+import {useState} from 'preact/hooks';
 import {asError} from '../../api/http';
+import {useLifetime} from '../../api/load';
 import type {Kind, KubeObject} from '../../api/types';
 import {Confirm} from '../../ui/Confirm';
 import {Notice} from '../../ui/states';
 import {toast} from '../../ui/toasts';
-import {DataLoss, losesData, useLosses} from '../object/actions/DataLoss';
+import {DataLoss, useConsent, useLosses} from '../object/actions/DataLoss';
 import {draft} from './draft';
 import {ObjectDiff} from './ObjectDiff';
 import {replace, type Replacement} from './replacement';
@@ -21,15 +22,14 @@ export function ReplaceDialog({kind, plan, onClose}: Props): JSX.Element {
   const {live, wanted} = plan;
   const {name} = wanted.metadata;
   const losses = useLosses(kind, live ? [live] : []);
-  const [typed, setTyped] = useState('');
+  const consent = useConsent(losses, name);
   const [awaited, setAwaited] = useState<KubeObject>();
-  const abort = useMemo(() => new AbortController(), []);
-  useLayoutEffect(() => () => abort.abort(), []);
+  const lifetime = useLifetime();
 
   async function confirm(): Promise<void> {
     const written = draft.value;
     try {
-      await replace(kind, plan, abort.signal, setAwaited);
+      await replace(kind, plan, lifetime, setAwaited);
     } catch (cause) {
       throw new Error(`${asError(cause).message}\nYour text is still in the editor.`);
     } finally {
@@ -43,13 +43,11 @@ export function ReplaceDialog({kind, plan, onClose}: Props): JSX.Element {
 
   const verb = live ? 'Replace' : 'Create';
   return <Confirm wide danger={!!live} title={`${verb} ${kind.kind} ${name}?`} verb={verb} onConfirm={confirm}
-    disabled={!losses || (losesData(losses) && typed !== name)} onClose={onClose}>
+    disabled={!consent.isGiven} onClose={onClose}>
     <div class="stack review-body">
       {live && <p>It is deleted with the objects it owns, and then created from your text. {cautionFor(kind)}</p>}
       <DataLoss losses={losses} />
-      {losesData(losses) && <label class="field">Type its name to confirm
-        <input value={typed} spellcheck={false} onInput={event => setTyped(event.currentTarget.value)} />
-      </label>}
+      {consent.field}
       {awaited ? <Waiting old={awaited} /> : <ObjectDiff before={live} after={wanted} />}
     </div>
   </Confirm>;

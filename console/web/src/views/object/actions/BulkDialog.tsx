@@ -1,9 +1,9 @@
 import './actions.css';
 import type {JSX} from 'preact';
-import {useLayoutEffect, useState} from 'preact/hooks';
+import {useState} from 'preact/hooks';
 import {concurrently} from '../../../api/concurrently';
 import {asError} from '../../../api/http';
-import {useLoad} from '../../../api/load';
+import {useLifetime, useLoad} from '../../../api/load';
 import type {Kind, KubeObject} from '../../../api/types';
 import {Confirm} from '../../../ui/Confirm';
 import {count} from '../../../ui/format';
@@ -11,7 +11,7 @@ import {Badge} from '../../../ui/layout';
 import {Async, type Tone} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
 import {pluralOf} from '../../list/names';
-import {DataLoss, losesData, useLosses} from './DataLoss';
+import {DataLoss, useConsent, useLosses} from './DataLoss';
 import {ObjectName} from './ObjectName';
 import {DELETE, questionOf, type Operation} from './operations';
 import {reread} from './patch';
@@ -40,16 +40,15 @@ export function BulkDialog({kind, operation, objects, onDone, onClose}: Props): 
   const targets = plan.data && objectsIn('Waiting', plan.data);
   const isDeletion = operation === DELETE;
   const losses = useLosses(kind, isDeletion ? targets : []);
-  const [typed, setTyped] = useState('');
+  const consent = useConsent(losses, 'delete', '"delete"');
   const [progress, setProgress] = useState<Item[]>();
-  const [abort] = useState(() => new AbortController());
-  useLayoutEffect(() => () => abort.abort(), []);
+  const lifetime = useLifetime();
   const counted = count((targets?.length ? targets : objects).length, kind.kind, pluralOf(kind));
 
   async function confirm(): Promise<void> {
     let items = plan.data ?? [];
     setProgress(items);
-    await concurrently(targets ?? [], abort.signal, async object => {
+    await concurrently(targets ?? [], lifetime, async object => {
       const result = await operation.run(kind, object).then((): Item => ({object, state: 'Done'}),
         (cause: unknown): Item => ({object, state: 'Failed', message: asError(cause).message}));
       items = items.map(item => item.object === object ? result : item);
@@ -59,8 +58,7 @@ export function BulkDialog({kind, operation, objects, onDone, onClose}: Props): 
   }
 
   return <Confirm title={questionOf(operation, counted)} verb={operation.verb} danger={isDeletion} staysOpen
-    disabled={!targets?.length || !losses || (losesData(losses) && typed !== 'delete')} onConfirm={confirm}
-    onClose={onClose}>
+    disabled={!targets?.length || !consent.isGiven} onConfirm={confirm} onClose={onClose}>
     {progress ? <>
       <p role="status">{summary(operation, progress)}</p>
       <progress class="action-progress" aria-label="Progress" max={progress.length}
@@ -70,9 +68,7 @@ export function BulkDialog({kind, operation, objects, onDone, onClose}: Props): 
       <p>{[...new Set(targets?.flatMap(operation.effects))].join(' ')}</p>
       <Items items={items} done={operation.done} />
       {isDeletion && <DataLoss losses={losses} />}
-      {losesData(losses) && <label class="field">Type "delete" to confirm
-        <input value={typed} autocapitalize="off" onInput={event => setTyped(event.currentTarget.value)} />
-      </label>}
+      {consent.field}
     </>}</Async>}
   </Confirm>;
 }

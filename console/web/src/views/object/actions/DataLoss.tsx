@@ -1,5 +1,6 @@
 import './actions.css';
 import type {JSX} from 'preact';
+import {useState} from 'preact/hooks';
 import {useLoad} from '../../../api/load';
 import type {Kind, KubeObject} from '../../../api/types';
 import {Age} from '../../../ui/Age';
@@ -11,10 +12,6 @@ import {loadLosses, type Loss} from './losses';
 export function useLosses(kind: Kind, objects: KubeObject[] | undefined): Loss[] | undefined {
   return useLoad(async signal => objects && await loadLosses(kind, objects, signal),
     [objects?.map(({metadata}) => metadata.uid).join()]).data;
-}
-
-export function losesData(losses: Loss[] | undefined): boolean {
-  return losses?.some(({tone}) => tone === 'bad') ?? false;
 }
 
 export function DataLoss({losses}: {losses: Loss[] | undefined}): JSX.Element {
@@ -32,4 +29,18 @@ export function DataLoss({losses}: {losses: Loss[] | undefined}): JSX.Element {
       })}</div>
       {tone === 'bad' && hasClaims && <p>The history cannot bring back the data of a volume.</p>}
     </Notice>)}</>;
+}
+
+/** Where data can be lost, the user has to type a word into `field` first. */
+export function useConsent(
+  losses: Loss[] | undefined, word: string, called = 'its name',
+): {isGiven: boolean; field?: JSX.Element} {
+  const [typed, setTyped] = useState('');
+  return !losses?.some(({tone}) => tone === 'bad') ? {isGiven: losses !== undefined} : {
+    isGiven: typed === word,
+    field: <label class="field">Type {called} to confirm
+      <input value={typed} spellcheck={false} autocapitalize="off"
+        onInput={event => setTyped(event.currentTarget.value)} />
+    </label>,
+  };
 }

@@ -10,7 +10,7 @@ import {Async, Notice} from '../../../ui/states';
 import {toast} from '../../../ui/toasts';
 import type {Workload} from '../fields';
 import type {DialogProps} from '../props';
-import {DataLoss, losesData, useLosses} from './DataLoss';
+import {DataLoss, useConsent, useLosses} from './DataLoss';
 import type {StatefulSet} from './losses';
 import {questionOf, type Operation} from './operations';
 import {patch, remove} from './patch';
@@ -64,7 +64,7 @@ export function Delete({kind, object, onClose}: DialogProps): JSX.Element {
   const {name, namespace} = object.metadata;
   const controller = controllerOf(object);
   const losses = useLosses(kind, [object]);
-  const [typed, setTyped] = useState('');
+  const consent = useConsent(losses, name);
 
   async function confirm(): Promise<void> {
     await remove(kind, object);
@@ -72,13 +72,10 @@ export function Delete({kind, object, onClose}: DialogProps): JSX.Element {
   }
 
   return <Confirm title={`Delete ${kind.kind} ${name}?`} verb="Delete" danger onConfirm={confirm} onClose={onClose}
-    disabled={!losses || (losesData(losses) && typed !== name)}>
+    disabled={!consent.isGiven}>
     <p>It is deleted{namespace && ` from the namespace ${namespace}`}, with the objects it owns.</p>
     {controller && <p>{controller.kind} {controller.name} controls it, and may create a replacement.</p>}
     <DataLoss losses={losses} />
-    {losesData(losses) && <label class="field">Type its name to confirm
-      <input value={typed} spellcheck={false} autocapitalize="off"
-        onInput={event => setTyped(event.currentTarget.value)} />
-    </label>}
+    {consent.field}
   </Confirm>;
 }

@@ -71,7 +71,9 @@ function ownLosses(kind: Kind, object: KubeObject): Loss[] {
 async function claimsDeletedWith(kind: Kind, object: KubeObject, read: Read): Promise<Claim[] | undefined> {
   const {name, namespace, uid} = object.metadata;
   if (idOf(kind) === 'persistentvolumeclaims') {
-    return [object as Claim];
+    // It may have been bound since the editor read it.
+    const seen = object as Claim;
+    return [seen.spec?.volumeName ? seen : await read<Claim>(CLAIMS, namespace, name) ?? seen];
   }
   const isNamespace = idOf(kind) === 'namespaces';
   if (!isNamespace && !namespace) {
