@@ -7,11 +7,10 @@ import {objectLink} from '../../app/links';
 import {useNamespace} from '../../app/location';
 import {Menu} from '../../ui/Menu';
 import {Async, Loading} from '../../ui/states';
-import {podSelector} from '../logs/selector';
 import {useActions, type Action} from '../object/actions/available';
 import {reread} from '../object/actions/patch';
-import {idOf, type Pod} from '../object/fields';
 import type {ObjectTabProps} from '../object/props';
+import {TABS} from '../object/tabs';
 import type {Row} from './table';
 
 interface Props {
@@ -53,17 +52,15 @@ function Items({onChoose, ...props}: ObjectTabProps & {onChoose: (action: Action
   </>;
 }
 
-function linksOf({kind, object}: ObjectTabProps): {label: string; tab: string; needs?: Access}[] {
-  const {namespace, name} = object.metadata;
-  const isPod = idOf(kind) === 'pods';
-  const onPods = (verb: string, subresource: string): Access =>
-    ({verb, group: '', resource: 'pods', subresource, namespace, name: isPod ? name : undefined});
+function linksOf(props: ObjectTabProps): {label: string; tab: string; needs?: Access}[] {
+  const {kind, object: {metadata: {namespace, name}}} = props;
+  const link = (label: string, tab: string): ReturnType<typeof linksOf> => TABS
+    .filter(({id, appliesTo}) => id === tab && (appliesTo?.(props) ?? true))
+    .map(({access}) => ({label, tab, needs: access?.(props)}));
   const edit = {verb: 'update', ...kind, namespace, name};
   return [
-    ...isPod || podSelector(object) ? [{label: 'Logs', tab: 'logs', needs: onPods('get', 'log')}] : [],
-    ...isPod && (object as Pod).status?.phase === 'Running'
-      ? [{label: 'Shell', tab: 'terminal', needs: onPods('create', 'exec')}] : [],
+    ...link('Logs', 'logs'), ...link('Shell', 'terminal'),
     ...kind.verbs.includes(edit.verb) ? [{label: 'Edit', tab: 'yaml', needs: edit}] : [],
-    {label: 'History', tab: 'history'},
+    ...link('History', 'history'),
   ];
 }

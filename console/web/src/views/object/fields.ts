@@ -163,6 +163,19 @@ export interface PersistentVolume extends KubeObject {
   status?: {phase?: string};
 }
 
+export interface KubeEvent extends KubeObject {
+  involvedObject: {kind: string; name: string};
+  type?: string;
+  reason?: string;
+  message?: string;
+  count?: number;
+  lastTimestamp?: string | null;
+  eventTime?: string | null;
+  series?: {count?: number; lastObservedTime?: string};
+  source?: {component?: string};
+  reportingComponent?: string;
+}
+
 export interface Requirement {
   key: string;
   operator: string;
@@ -182,6 +195,11 @@ export function idOf({group, resource}: Kind): string {
 /** The template of a workload, also of a CronJob. */
 export function templateOf({spec}: Workload): PodTemplate | undefined {
   return (spec?.jobTemplate?.spec ?? spec)?.template;
+}
+
+export function lastSeen(event: KubeEvent): string {
+  return event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime
+    ?? event.metadata.creationTimestamp ?? '';
 }
 
 export function hasFinished({status}: Pod): boolean {

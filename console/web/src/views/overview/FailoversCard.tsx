@@ -2,19 +2,11 @@ import type {JSX} from 'preact';
 import {useCan} from '../../api/access';
 import {useOptionalRoute} from '../../api/optionalRoute';
 import {apiPath, core, withQuery} from '../../api/paths';
-import type {KubeObject} from '../../api/types';
 import {objectLink} from '../../app/links';
 import {Age} from '../../ui/Age';
 import {Card} from '../../ui/layout';
+import {lastSeen, type KubeEvent} from '../object/fields';
 import {NODES} from './nodes';
-
-interface MachineEvent extends KubeObject {
-  involvedObject: {kind: string; name: string};
-  reason?: string;
-  message?: string;
-  lastTimestamp?: string | null;
-  eventTime?: string | null;
-}
 
 const EVENTS = core('events');
 const SHOWN_MAX = 20;
@@ -29,7 +21,8 @@ const PHRASES = new Map<string | undefined, string>([
 /** What has happened to machines, for as long as the cluster keeps events. */
 export function FailoversCard(): JSX.Element | null {
   const events = [...useEvents('default', 'Node'), ...useEvents('kube-system', 'Server')]
-    .filter(({reason}) => PHRASES.has(reason)).sort((a, b) => timeOf(b).localeCompare(timeOf(a))).slice(0, SHOWN_MAX);
+    .filter(({reason}) => PHRASES.has(reason))
+    .sort((a, b) => lastSeen(b).localeCompare(lastSeen(a))).slice(0, SHOWN_MAX);
   return events.length === 0 ? null : <Card title="Recent failovers" flush>
     <ul class="overview-list overview-rows">{events.map(event => {
       const {metadata, involvedObject: {kind, name}, reason, message} = event;
@@ -38,21 +31,16 @@ export function FailoversCard(): JSX.Element | null {
           {kind} {kind === 'Node' ? <a href={objectLink(NODES, undefined, name)}>{name}</a> : <strong>{name}</strong>}
           {' '}{PHRASES.get(reason)}
         </span>
-        <span class="muted small"><Age time={timeOf(event)} suffix=" ago" /></span>
+        <span class="muted small"><Age time={lastSeen(event)} suffix=" ago" /></span>
         <p class="muted small">{message}</p>
       </li>;
     })}</ul>
   </Card>;
 }
 
-/** Polled, because a browser has only six connections for watches over HTTP/1.1. */
-function useEvents(namespace: string, kind: string): MachineEvent[] {
+function useEvents(namespace: string, kind: string): KubeEvent[] {
   const mayList = useCan({verb: 'list', ...EVENTS, namespace});
   const query = {fieldSelector: `involvedObject.kind=${kind}`, resourceVersion: 0};
   const path = mayList ? withQuery(apiPath(EVENTS, namespace), query) : undefined;
-  return useOptionalRoute<{items: MachineEvent[] | null}>(path, 10_000).data?.items ?? [];
-}
-
-function timeOf({lastTimestamp, eventTime, metadata}: MachineEvent): string {
-  return lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? '';
+  return useOptionalRoute<{items: KubeEvent[] | null}>(path, 10_000).data?.items ?? [];
 }

@@ -2,24 +2,11 @@ import type {JSX} from 'preact';
 import {useCan} from '../../../api/access';
 import {useLiveList} from '../../../api/live';
 import {core} from '../../../api/paths';
-import type {KubeObject} from '../../../api/types';
 import {Age} from '../../../ui/Age';
 import {Badge, Card} from '../../../ui/layout';
 import {Async, Empty} from '../../../ui/states';
-import {idOf} from '../fields';
+import {idOf, lastSeen, type KubeEvent} from '../fields';
 import type {ObjectTabProps} from '../props';
-
-interface KubeEvent extends KubeObject {
-  type?: string;
-  reason?: string;
-  message?: string;
-  count?: number;
-  lastTimestamp?: string | null;
-  eventTime?: string | null;
-  series?: {count?: number; lastObservedTime?: string};
-  source?: {component?: string};
-  reportingComponent?: string;
-}
 
 const EVENTS = core('events');
 const SHOWN = 50;
@@ -45,11 +32,6 @@ export function Events({kind, object: {metadata: {name, namespace, uid}}}: Objec
       </table></div>}
     </Async>
   </Card>;
-}
-
-function lastSeen(event: KubeEvent): string {
-  return event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime
-    ?? event.metadata.creationTimestamp ?? '';
 }
 
 /** Most times are whole seconds, so the order of writing decides a tie. */

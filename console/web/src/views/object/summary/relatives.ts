@@ -4,6 +4,7 @@ import {ApiError, isTransient, request} from '../../../api/http';
 import {useLoad, type Loaded} from '../../../api/load';
 import {apiPath, withQuery} from '../../../api/paths';
 import type {Kind, KubeObject, Metadata, OwnerReference} from '../../../api/types';
+import {isCustom} from '../../../app/pages';
 import {useLiveTable} from '../../list/liveTable';
 import {AS_TABLE, tableOf, type Table, type TableResponse} from '../../list/table';
 import {podSelector} from '../../logs/selector';
@@ -35,7 +36,6 @@ const OPERATED = new Set([
   ...Object.keys(DESCENDANTS), 'pods', 'configmaps', 'secrets', 'persistentvolumeclaims', 'serviceaccounts',
   'ingresses.networking.k8s.io', 'poddisruptionbudgets.policy',
 ]);
-const BUILT_IN_GROUP = /^([a-z]*|[a-z]+\.(authorization\.|apiserver\.)?k8s\.io)$/;
 const OWNER_LEVELS = 6;
 export const SEARCHED_PER_KIND = 500;
 export const SEARCH_PERIOD = 15_000;
@@ -83,7 +83,7 @@ export function useCandidates(kind: Kind, object: KubeObject): {tables: Candidat
   const {name, namespace} = object.metadata;
   const labelSelector = idOf(kind) === 'services'
     ? `kubernetes.io/service-name=${name}` : podSelector(object);
-  const operated = BUILT_IN_GROUP.test(kind.group) ? [] : kinds.filter(each => each.verbs.includes('list')
+  const operated = !isCustom(kind) ? [] : kinds.filter(each => each.verbs.includes('list')
     && (each.group === kind.group || OPERATED.has(idOf(each))) && (each.namespaced || !kind.namespaced));
   const results = [
     useWatched(child, namespace, labelSelector),
