@@ -29,7 +29,9 @@ interface Metrics extends KubeObject {
 
 const GROUP = 'metrics.k8s.io';
 const PERIOD = 15_000;
+const SHARED_MILLISECONDS = 5000;
 const NONE = new Map<string, ObjectUsage>();
+const recent = new Map<string, Promise<Map<string, ObjectUsage>>>();
 
 /** Undefined while it loads, and without metrics or the permission. */
 export function useUsage(resource: Measured, namespace: string | undefined, name: string): ObjectUsage | undefined {
@@ -43,8 +45,19 @@ export function useMetrics(
   const kind = useKinds().find(each => each.group === GROUP && each.resource === resource);
   const mayRead = useCan(kind && {verb: name ? 'get' : 'list', ...kind, namespace, name});
   const path = kind && mayRead ? withQuery(apiPath(kind, namespace, name), {labelSelector}) : undefined;
-  const {data} = useLoad(async signal => path ? await load(path, signal) : NONE, [path], path ? PERIOD : undefined);
+  const {data} = useLoad(async () => path ? await shared(path) : NONE, [path], path ? PERIOD : undefined);
   return path ? data ?? NONE : undefined;
+}
+
+/** Several cards of a page show the same metrics. With one response, their numbers agree. */
+function shared(path: string): Promise<Map<string, ObjectUsage>> {
+  let usage = recent.get(path);
+  if (!usage) {
+    usage = load(path, AbortSignal.timeout(PERIOD));
+    recent.set(path, usage);
+    setTimeout(() => recent.delete(path), SHARED_MILLISECONDS);
+  }
+  return usage;
 }
 
 async function load(path: string, signal: AbortSignal): Promise<Map<string, ObjectUsage>> {

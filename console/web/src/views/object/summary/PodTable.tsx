@@ -9,15 +9,12 @@ import {ObjectTable} from '../../list/ObjectTable';
 import {podSelector} from '../../logs/selector';
 import {pairs, type Service} from '../fields';
 import type {ObjectTabProps} from '../props';
-import {useUsageCell} from './Usage';
+import {COMPARED_MAX, useUsageCell} from './Usage';
 
 interface Props extends Selection {
   title?: string;
   absence: string;
 }
-
-/** Requests and limits are not in the server's table, so comparing usage with them loads the whole pods. */
-const COMPARED_MAX = 500;
 
 export function NodePods({object}: ObjectTabProps): JSX.Element {
   return <PodTable fieldSelector={`spec.nodeName=${object.metadata.name}`} absence="No pods are on this node" />;

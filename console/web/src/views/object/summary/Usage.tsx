@@ -19,6 +19,8 @@ interface Amount {
   value: number;
 }
 
+/** Requests and limits are not in the server's table, so comparing usage with them loads the whole pods. */
+export const COMPARED_MAX = 500;
 const RESOURCES: [keyof Usage, string][] = [['cpu', 'CPU'], ['memory', 'Memory']];
 
 export function PodUsage({object}: ObjectTabProps): JSX.Element {
@@ -29,7 +31,8 @@ export function PodUsage({object}: ObjectTabProps): JSX.Element {
 export function WorkloadUsage({object}: ObjectTabProps): JSX.Element {
   const selection = {namespace: object.metadata.namespace, labelSelector: podSelector(object)};
   const metrics = useMetrics(selection.labelSelector ? 'pods' : undefined, selection);
-  const pods = useReadableList<Pod>(metrics && core('pods'), {...selection, fieldSelector: 'status.phase=Running'});
+  const pods = useReadableList<Pod>(metrics && metrics.size <= COMPARED_MAX ? core('pods') : undefined,
+    {...selection, fieldSelector: 'status.phase=Running'});
   return <Totals pods={pods?.data ?? []} metrics={metrics} />;
 }
 
