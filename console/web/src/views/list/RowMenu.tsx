@@ -9,8 +9,8 @@ import {Menu} from '../../ui/Menu';
 import {Async, Loading} from '../../ui/states';
 import {useActions, type Action} from '../object/actions/available';
 import {reread} from '../object/actions/patch';
+import {LOGS, TERMINAL} from '../object/podTabs';
 import type {ObjectTabProps} from '../object/props';
-import {TABS} from '../object/tabs';
 import type {Row} from './table';
 
 interface Props {
@@ -54,13 +54,11 @@ function Items({onChoose, ...props}: ObjectTabProps & {onChoose: (action: Action
 
 function linksOf(props: ObjectTabProps): {label: string; tab: string; needs?: Access}[] {
   const {kind, object: {metadata: {namespace, name}}} = props;
-  const link = (label: string, tab: string): ReturnType<typeof linksOf> => TABS
-    .filter(({id, appliesTo}) => id === tab && (appliesTo?.(props) ?? true))
-    .map(({access}) => ({label, tab, needs: access?.(props)}));
   const edit = {verb: 'update', ...kind, namespace, name};
   return [
-    ...link('Logs', 'logs'), ...link('Shell', 'terminal'),
+    ...Object.entries({Logs: LOGS, Shell: TERMINAL}).filter(([, tab]) => tab.appliesTo(props))
+      .map(([label, {id, access}]) => ({label, tab: id, needs: access(props)})),
     ...kind.verbs.includes(edit.verb) ? [{label: 'Edit', tab: 'yaml', needs: edit}] : [],
-    ...link('History', 'history'),
+    {label: 'History', tab: 'history'},
   ];
 }

@@ -1,7 +1,7 @@
 import type {ComponentType} from 'preact';
 import type {Access} from '../../api/access';
 import {lazy} from '../../ui/lazy';
-import {podSelector} from '../logs/selector';
+import {LOGS, TERMINAL} from './podTabs';
 import type {ObjectTabProps} from './props';
 
 export interface ObjectTab {
@@ -26,24 +26,6 @@ export const TABS: ObjectTab[] = [
   },
   {id: 'yaml', label: 'YAML', View: lazy(() => import('../yaml/YamlTab'))},
   {id: 'history', label: 'History', View: lazy(() => import('../history/HistoryTab')), showsDeleted: true},
-  {
-    id: 'logs', label: 'Logs', View: lazy(() => import('../logs/LogsTab')),
-    appliesTo: props => isPod(props) || podSelector(props.object) !== '', access: podAccess('get', 'log'),
-  },
-  {
-    id: 'terminal', label: 'Terminal', View: lazy(() => import('../terminal/TerminalTab')),
-    appliesTo: props => isPod(props) && (props.object.status as {phase?: string} | undefined)?.phase === 'Running',
-    access: podAccess('create', 'exec'), staysOpen: true,
-  },
+  {...LOGS, label: 'Logs', View: lazy(() => import('../logs/LogsTab'))},
+  {...TERMINAL, label: 'Terminal', View: lazy(() => import('../terminal/TerminalTab')), staysOpen: true},
 ];
-
-function isPod({kind}: ObjectTabProps): boolean {
-  return kind.group === '' && kind.resource === 'pods';
-}
-
-function podAccess(verb: string, subresource: string): (props: ObjectTabProps) => Access {
-  return props => {
-    const {namespace, name} = props.object.metadata;
-    return {verb, group: '', resource: 'pods', subresource, namespace, name: isPod(props) ? name : undefined};
-  };
-}
