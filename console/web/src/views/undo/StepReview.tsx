@@ -27,9 +27,9 @@ const ACTIONS: Record<Step['action'], [string, Tone]> = {
   none: ['Nothing to do', 'neutral'],
 };
 
-/** The server warns about a deletion if it takes data or other objects with it. */
+/** The server warns about a deletion if it takes data with it. Of updates, scaling a StatefulSet down can do so. */
 export function needsConsent({action, conflicts, warnings}: Step): boolean {
-  return conflicts.length > 0 || (action === 'delete' && warnings.length > 0);
+  return conflicts.length > 0 || warnings.some(each => action === 'delete' || each.includes('data is lost'));
 }
 
 export function StepReview({trial: {step, written, error}, isAlone, isChosen, awaited, onChoose}: Props): JSX.Element {
