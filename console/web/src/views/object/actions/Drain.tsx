@@ -1,6 +1,6 @@
 import type {JSX} from 'preact';
-import {useEffect, useState} from 'preact/hooks';
-import {useLoad} from '../../../api/load';
+import {useState} from 'preact/hooks';
+import {useLifetime, useLoad} from '../../../api/load';
 import {Confirm} from '../../../ui/Confirm';
 import {count} from '../../../ui/format';
 import {Badge} from '../../../ui/layout';
@@ -22,8 +22,7 @@ export default function Drain({kind, object, onClose}: DialogProps): JSX.Element
   const loaded = useLoad(signal => podsOn(name, signal), [failures]);
   const [accepts, setAccepts] = useState(false);
   const [progress, setProgress] = useState<Progress[]>();
-  const [abort] = useState(() => new AbortController());
-  useEffect(() => () => abort.abort(), []);
+  const lifetime = useLifetime();
   const evicted = loaded.data?.filter(pod => !stays(pod)) ?? [];
   const lossy = evicted.filter(pod => lossesOf(pod).length > 0);
 
@@ -31,10 +30,10 @@ export default function Drain({kind, object, onClose}: DialogProps): JSX.Element
     await patch(kind, object, {type: 'merge', body: {spec: {unschedulable: true}}});
     setProgress(evicted.map(pod => ({pod, state: 'Waiting'})));
     try {
-      await evictAll(name, evicted, abort.signal, setProgress);
+      await evictAll(name, evicted, lifetime, setProgress);
       toast(`Drained ${name}`);
     } catch (cause) {
-      if (abort.signal.aborted) {
+      if (lifetime.aborted) {
         return toast(`Stopped draining ${name}. It stays cordoned.`, 'warn');
       }
       setProgress(undefined);
