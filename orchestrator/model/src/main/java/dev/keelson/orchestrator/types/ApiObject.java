@@ -2,7 +2,9 @@ package dev.keelson.orchestrator.types;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.view.View;
+import java.util.Optional;
 
 /** An object of any kind, built-in or custom. The views of kinds extend it. */
 public class ApiObject extends View {
@@ -63,5 +65,15 @@ public class ApiObject extends View {
 
   public final boolean isDeleting() {
     return metadata().hasDeletionTimestamp();
+  }
+
+  /** The owner that controls it; there is at most one. */
+  public final Optional<OwnerReference> controller() {
+    for (var owner : metadata().ownerReferences()) {
+      if (owner.controller().orElse(false)) {
+        return Optional.of(owner);
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -103,7 +102,7 @@ public final class ClaimReleaseController implements Controller {
 
   /** The garbage collector deletes the claims of pods that no longer exist. */
   private boolean isOfFinishedPod(ResourceClaim claim) {
-    return OwnerReferences.controller(claim).flatMap(owner -> cached(claim, owner.name(), owner.uid()))
+    return claim.controller().flatMap(owner -> cached(claim, owner.name(), owner.uid()))
         .filter(ClaimReleaseController::isFinished).isPresent();
   }
 

@@ -70,7 +70,7 @@ final class Owners {
 
   /** The scale of an owner of another kind. It is read each time, because these kinds are not watched. */
   private Optional<Scale> scale(Pod pod) {
-    var reference = OwnerReferences.controller(pod).orElseThrow();
+    var reference = pod.controller().orElseThrow();
     try {
       var type = others.type(reference.apiVersion(), reference.kind());
       var key = new ObjectKey(pod.namespace(), reference.name());

@@ -57,7 +57,7 @@ public final class StrayPodController implements Controller {
     if (!new JobPod(pod).isTracked()) {
       return false;
     }
-    return OwnerReferences.controller(pod).isEmpty()
+    return pod.controller().isEmpty()
         || OwnerReferences.controllerKey(pod, Job.TYPE).map(key -> isOver(pod, jobs.get(key))).orElse(false);
   }
 

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -48,7 +47,7 @@ final class FencingPlan {
   }
 
   private static boolean isReplaceable(Pod pod) {
-    return OwnerReferences.controller(pod).filter(owner -> !NODE_BOUND_OWNERS.contains(owner.kind())).isPresent();
+    return pod.controller().filter(owner -> !NODE_BOUND_OWNERS.contains(owner.kind())).isPresent();
   }
 
   /** Otherwise each replacement could be bound to the same node, and be deleted in turn. */

@@ -14,24 +14,14 @@ import java.util.stream.Stream;
 public final class OwnerReferences {
   private OwnerReferences() {}
 
-  /** The reference to the controller; there is at most one. */
-  public static Optional<OwnerReference> controller(ApiObject object) {
-    for (var reference : object.metadata().ownerReferences()) {
-      if (reference.controller().orElse(false)) {
-        return Optional.of(reference);
-      }
-    }
-    return Optional.empty();
-  }
-
   /** The uid of the controller; empty for none. */
   public static String controllerUid(ApiObject object) {
-    return controller(object).map(OwnerReference::uid).orElse("");
+    return object.controller().map(OwnerReference::uid).orElse("");
   }
 
   /** The name of the controller, if it has this kind and group. */
   public static Optional<String> controllerName(ApiObject object, ObjectType<?> type) {
-    var reference = controller(object).orElse(OwnerReference.ABSENT);
+    var reference = object.controller().orElse(OwnerReference.ABSENT);
     return reference.kind().equals(type.kind()) && group(reference).equals(type.group())
         ? Optional.of(reference.name())
         : Optional.empty();
@@ -45,7 +35,7 @@ public final class OwnerReferences {
   /** The owners to reconcile when a child changes: its controller, or without one all that may adopt it. */
   public static <T extends ApiObject> Stream<ObjectKey> controllerOrAdopters(
       ApiObject child, Lister<T> owners, Function<T, LabelSelector> selector) {
-    if (controller(child).isPresent()) {
+    if (child.controller().isPresent()) {
       return controllerKey(child, owners.type()).stream();
     }
     var labels = child.metadata().labels();

@@ -75,8 +75,8 @@ public final class ReplicaController implements Controller {
   }
 
   private static boolean hasSameController(Pod old, Pod pod) {
-    var controller = OwnerReferences.controller(pod);
-    return controller.isPresent() && controller.equals(OwnerReferences.controller(old));
+    var controller = pod.controller();
+    return controller.isPresent() && controller.equals(old.controller());
   }
 
   /**
@@ -100,7 +100,7 @@ public final class ReplicaController implements Controller {
   private Stream<ObjectKey> ownersOf(Pod pod) {
     orphans.noted(pod);
     var namespace = pod.namespace();
-    if (OwnerReferences.controller(pod).isEmpty()) {
+    if (pod.controller().isEmpty()) {
       var labels = pod.metadata().labels();
       return owners.inNamespace(namespace).stream()
           .filter(owner -> kind.selector(owner).matches(labels))

@@ -46,7 +46,7 @@ public final class EphemeralVolumeController implements Controller {
     // A claim that was deleted while its pod exists is created again.
     sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       if (after.isEmpty()) {
-        before.ifPresent(claim -> OwnerReferences.controller(claim)
+        before.ifPresent(claim -> claim.controller()
             .filter(owner -> owner.kind().equals("Pod"))
             .ifPresent(owner -> sources.wake(
                 new ObjectKey(claim.namespace(), owner.name()))));

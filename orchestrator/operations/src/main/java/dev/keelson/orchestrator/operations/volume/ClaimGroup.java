@@ -56,7 +56,7 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
   }
 
   private static Pod successor(ApiClient client, Pod pod) {
-    var owner = ClaimPods.controller(pod).orElse(OwnerReference.ABSENT);
+    var owner = pod.controller().orElse(OwnerReference.ABSENT);
     var key = new ObjectKey(pod.namespace(), owner.name());
     Optional<PodTemplateSpec> template = switch (owner.kind()) {
       case "ReplicaSet" -> client.find(ReplicaSet.TYPE, key).map(set -> set.spec().template());

@@ -7,11 +7,8 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds, stops and recreates the pods that use a claim. */
@@ -33,10 +30,6 @@ record ClaimPods(RestClient client, ObjectKey claim) {
         .filter(name -> !name.isEmpty()).toList();
   }
 
-  static Optional<OwnerReference> controller(ApiObject object) {
-    return object.metadata().ownerReferences().stream().filter(owner -> owner.controller().orElse(false)).findFirst();
-  }
-
   /**
    * Deletes the pods on some nodes, after saving those without a controller.
    *
@@ -48,7 +41,7 @@ record ClaimPods(RestClient client, ObjectKey claim) {
       if (node.isEmpty() || !onNode.test(node)) {
         continue;
       }
-      if (!pod.isDeleting() && controller(pod).isEmpty()) {
+      if (!pod.isDeleting() && pod.controller().isEmpty()) {
         secret.save(pod.copy().removeStatus());
       }
       if (isLost.test(node)) {
