@@ -66,12 +66,12 @@ final class Undo {
       throw new UserError("nothing was changed; "
           + (skipped.isEmpty() ? "the warnings say why" : "give --force to overwrite the later changes"));
     }
-    steps.forEach(this::check);
+    steps.forEach(step -> check(step, steps));
     var count = steps.size() + (steps.size() == 1 ? " step" : " steps")
         + (skipped.isEmpty() ? "" : ", without the " + skipped.size() + " with conflicts");
     out.flush();
     if (dryRun) {
-      out.println("Dry run: the server accepts " + count + ". Nothing was changed.");
+      out.println("Dry run: would apply " + count + ". Nothing was changed.");
     } else if (user.agrees("Apply " + count + "?")) {
       apply(steps);
     } else {
@@ -82,12 +82,15 @@ final class Undo {
     }
   }
 
-  private void check(UndoStep step) {
+  /** A dry run creates nothing, so a pod's fails if an earlier step is to create its service account. */
+  private void check(UndoStep step, List<UndoStep> all) {
     try {
       send(step, true);
     } catch (Refusal refusal) {
-      throw new UserError("nothing was changed, because the dry run failed to " + step.title() + ": "
-          + HistoryText.printable(refusal.text()), refusal);
+      var needed = all.stream().takeWhile(other -> !other.equals(step)).filter(other -> other.resolves(refusal))
+          .findFirst().orElseThrow(() -> new UserError("nothing was changed, because the dry run failed to "
+              + step.title() + ": " + HistoryText.printable(refusal.text()), refusal));
+      out.println("Not checked: " + step.title() + ", which needs the step " + needed.title() + ".");
     }
   }
 

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.meta.v1.DeleteOptions;
 import java.util.List;
@@ -29,6 +30,12 @@ record UndoStep(JsonNode json) {
 
   boolean hasConflicts() {
     return !json.path("conflicts").isEmpty();
+  }
+
+  /** Whether it creates the object that another step was refused for lack of. */
+  boolean resolves(Refusal refusal) {
+    return json.path("action").asText().equals("create")
+        && refusal.text().contains("\"" + json.at("/object/name").asText() + "\" not found");
   }
 
   Stream<JsonNode> changes() {

@@ -31,6 +31,7 @@ final class UndoTest {
   private final Queue<Integer> statuses = new ArrayDeque<>();
   private final List<String> requests = new ArrayList<>();
   private final List<String> bodies = new ArrayList<>();
+  private String message = "no";
   private final RestClient client = new RestClient(new Transport() {
     @Override
     public Answer send(Request request) {
@@ -40,7 +41,7 @@ final class UndoTest {
       }
       bodies.add(new String(request.body(), UTF_8));
       int status = statuses.isEmpty() ? 200 : statuses.remove();
-      var body = status == 409 ? "{\"reason\": \"Conflict\"}" : "{\"message\": \"no\"}";
+      var body = status == 409 ? "{\"reason\": \"Conflict\"}" : "{\"message\": \"" + message + "\"}";
       return new Answer(status, body.getBytes(UTF_8));
     }
 
@@ -89,6 +90,20 @@ final class UndoTest {
     statuses.addAll(List.of(200, 200, 403));
     assertEquals("nothing was changed, because the dry run failed to delete configmap/c: no", failure(true));
     assertEquals(6, bodies.size());
+  }
+
+  @Test
+  void a_dry_run_may_fail_only_for_lack_of_what_an_earlier_step_creates() throws IOException {
+    message = "serviceaccount \\\"a\\\" not found";
+    planThreeSteps();
+    statuses.addAll(List.of(200, 403));
+    undo().run(false, false, _ -> true);
+    assertTrue(out.toString().contains("Not checked: update configmap/b?, which needs the step create configmap/a."));
+    assertTrue(out.toString().contains("Done: update configmap/b?"));
+
+    planThreeSteps();
+    statuses.add(403);
+    assertTrue(failure(true).startsWith("nothing was changed"));
   }
 
   @ParameterizedTest

@@ -131,6 +131,11 @@ final class AuditTest {
     }
     api.send("changes", "alice", history + "changes?namespace=other", "");
     assertEquals("Metadata", last("changes").path("level").asText());
+    for (var route : List.of(history + "undo?user=bob&seconds=1&", "GET /keelson/v1/findings?")) {
+      var id = route.contains("undo") ? "undo-all" : "findings";
+      api.send(id, "alice", route + "namespace=other", "");
+      assertEquals("Metadata", last(id).path("level").asText());
+    }
     api.send("workloads", "alice", "GET /keelson/v1/workloads?namespace=default", "");
     assertEquals("pods", last("workloads").at("/objectRef/resource").asText());
     api.send("other-history", "alice", history + "versions?resource=configmaps&namespace=other&name=c", "");

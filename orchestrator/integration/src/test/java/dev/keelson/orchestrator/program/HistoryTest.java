@@ -169,6 +169,24 @@ final class HistoryTest {
   }
 
   @Test
+  void a_plan_creates_accounts_first_and_keeps_what_a_conflicting_object_needs() throws Exception {
+    var path = namespace("needed");
+    admin("POST " + path + "/secrets", "{metadata: {name: older}}");
+    admin("POST " + path + "/serviceaccounts", "{metadata: {name: younger}}");
+    grant("needed", "{apiGroups: ['*'], resources: ['*'], verbs: ['*']}", "GET " + path + "/secrets");
+    json("bob", "DELETE " + path + "/secrets/older", "");
+    json("bob", "DELETE " + path + "/serviceaccounts/younger", "");
+    json("bob", "POST " + path + "/secrets", "{metadata: {name: unused}}");
+    json("bob", "POST " + path + "/secrets", "{metadata: {name: pull}}");
+    json("bob", "POST " + path + "/serviceaccounts", "{metadata: {name: app}, imagePullSecrets: [{name: pull}]}");
+    admin("PATCH " + path + "/serviceaccounts/app", "{automountServiceAccountToken: false}");
+
+    var steps = admin(HISTORY + "undo?namespace=needed&user=bob&seconds=600", "").path("steps");
+    assertEquals(List.of("younger 0", "older 0", "pull 1", "unused 0", "app 1"), steps.valueStream()
+        .map(step -> step.at("/object/name").asText() + " " + step.path("conflicts").size()).toList());
+  }
+
+  @Test
   void a_plan_needs_get_on_each_object_and_is_not_in_the_audit_log() throws Exception {
     var secrets = namespace("planned") + "/secrets";
     var created = admin("POST " + secrets, "{metadata: {name: db}, data: {k: b25l}}");

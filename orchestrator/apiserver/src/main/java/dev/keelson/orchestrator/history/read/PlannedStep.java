@@ -1,16 +1,21 @@
 package dev.keelson.orchestrator.history.read;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.history.ChangeRecord.Summary;
+import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.undo.Step;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A step as clients see it.
@@ -19,14 +24,45 @@ import java.util.Optional;
  * @param apiVersion without the group; the client writes through it
  */
 record PlannedStep(List<Version> changes, String apiVersion, Step step) {
-  /** Objects are created in their original order, which has satisfied their dependencies once. */
+  /** Admission looks these up, and they may be younger than the objects that name them. */
+  private static final Set<String> PREREQUISITES = Set.of("serviceaccounts", "roles.rbac.authorization.k8s.io");
+  /** Other objects are created in their original order, which has satisfied their dependencies once. */
   static final Comparator<PlannedStep> ORDER = Comparator.comparing((PlannedStep planned) -> planned.step.action())
+      .thenComparing(planned -> PREREQUISITES.contains(planned.object().qualified()) == planned.deletes())
       .thenComparingLong(planned -> planned.original().map(Summary::created).orElse(0L))
       .thenComparingLong(planned -> planned.original().map(Summary::revision)
           .orElseGet(() -> -planned.changes.getLast().revision()));
 
   static PlannedStep none(List<Version> changes, String reason) {
     return new PlannedStep(changes, changes.getFirst().summary().version(), Step.none(reason));
+  }
+
+  /** Clients skip a step with conflicts. What its object refers to must then stay too. */
+  static List<PlannedStep> keepingWhatIsNeeded(List<PlannedStep> plan) {
+    var users = new HashMap<String, String>();
+    plan.stream().filter(planned -> !planned.step.conflicts().isEmpty()).forEach(planned ->
+        planned.step.live().stream().flatMap(PlannedStep::references).forEach(name ->
+            users.putIfAbsent(name, planned.changes.getFirst().summary().kind() + " " + planned.object().name())));
+    return plan.stream().map(planned -> Optional.ofNullable(users.get(planned.object().name()))
+        .filter(_ -> planned.deletes() && planned.step.conflicts().isEmpty())
+        .map(user -> planned.step.conflicting(List.of(user + ", which has a conflict, may still need it.")))
+        .map(held -> new PlannedStep(planned.changes, planned.apiVersion, held)).orElse(planned)).toList();
+  }
+
+  /** By the API's conventions, a reference is a field such as name or secretName. */
+  private static Stream<String> references(JsonNode node) {
+    return node.isArray() ? node.valueStream().flatMap(PlannedStep::references)
+        : node.propertyStream().filter(field -> !field.getKey().equals(ApiObject.METADATA_FIELD))
+            .flatMap(field -> field.getKey().equals("name") || field.getKey().endsWith("Name")
+                ? Stream.of(field.getValue().asText()) : references(field.getValue()));
+  }
+
+  private ObjectName object() {
+    return changes.getFirst().object();
+  }
+
+  private boolean deletes() {
+    return step.action() == Step.Action.DELETE;
   }
 
   private Optional<Summary> original() {
@@ -50,7 +86,7 @@ record PlannedStep(List<Version> changes, String apiVersion, Step step) {
   private ObjectNode served(ObjectNode object) {
     var copy = Metadata.shallowCopy(object);
     ApiObject.of(copy).editMetadata().removeManagedFields();
-    return copy.put("apiVersion", new GroupVersion(changes.getFirst().object().group(), apiVersion).toString())
+    return copy.put("apiVersion", new GroupVersion(object().group(), apiVersion).toString())
         .put("kind", changes.getFirst().summary().kind());
   }
 }

@@ -93,6 +93,6 @@ final class UndoQuery {
           : steps.undo(timeline, entries));
     }
     plan.sort(PlannedStep.ORDER);
-    return plan;
+    return PlannedStep.keepingWhatIsNeeded(plan);
   }
 }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Some fields of an object, each as the names that lead to it. */
-record FieldPaths(List<List<String>> paths) {
+public record FieldPaths(List<List<String>> paths) {
   static final FieldPaths NONE = new FieldPaths(List.of());
 
-  /** @param parent names with dots between them; empty for the object itself */
-  static FieldPaths in(String parent, String... names) {
+  /** The parent is names with dots between them, or empty for the object itself. */
+  public static FieldPaths in(String parent, String... names) {
     var prefix = parent.isEmpty() ? List.<String>of() : List.of(parent.split("\\.", -1));
     return new FieldPaths(
         Stream.of(names).map(name -> Stream.concat(prefix.stream(), Stream.of(name)).toList()).toList());
@@ -21,7 +21,7 @@ record FieldPaths(List<List<String>> paths) {
     return in("metadata.annotations", names);
   }
 
-  FieldPaths and(FieldPaths others) {
+  public FieldPaths and(FieldPaths others) {
     return new FieldPaths(Stream.concat(paths.stream(), others.paths.stream()).toList());
   }
 
@@ -29,7 +29,7 @@ record FieldPaths(List<List<String>> paths) {
     return condition ? this : NONE;
   }
 
-  ObjectNode removedFrom(ObjectNode object) {
+  public ObjectNode removedFrom(ObjectNode object) {
     return copied(MissingNode.getInstance(), object);
   }
 

@@ -5,6 +5,8 @@ import dev.keelson.orchestrator.apply.typed.Inverse;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,8 @@ final class Rewind {
           conflicts.add(REPLACED);
         } else if (object.isPresent() && !laterUsers.isEmpty()) {
           conflicts.add("It was changed after its creation, by " + String.join(", ", laterUsers) + ".");
+        } else if (object.filter(this::isBoundClaim).isPresent()) {
+          conflicts.add("Pods may have written to its volume since.");
         }
         object = Optional.empty();
       }
@@ -54,6 +58,11 @@ final class Rewind {
       }
       case Edit.Updated(var before, var after) -> object = object.map(now -> inverse(before, after, now));
     }
+  }
+
+  private boolean isBoundClaim(ObjectNode now) {
+    return resource.qualified().equals("persistentvolumeclaims")
+        && PersistentVolumeClaim.of(now).status().phase() == PersistentVolumeClaimPhase.BOUND;
   }
 
   private boolean isOtherThan(String uid) {

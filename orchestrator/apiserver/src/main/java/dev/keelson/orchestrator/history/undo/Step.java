@@ -38,7 +38,7 @@ public record Step(
     return new Step(live, result, conflicts, Stream.concat(warnings.stream(), Stream.of(sentence)).toList());
   }
 
-  Step conflicting(Collection<String> sentences) {
+  public Step conflicting(Collection<String> sentences) {
     return action() == Action.NONE ? this : new Step(live, result, List.copyOf(sentences), warnings);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
@@ -25,6 +26,7 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
   private static final FieldPaths LIFECYCLE = FieldPaths.in("metadata", "ownerReferences", "finalizers");
   private static final FieldPaths METADATA = FieldPaths.in("", "metadata");
   private static final Set<String> DELETION_FINALIZERS = Set.of("foregroundDeletion", "orphan");
+  private static final String CLAIMS_LOST = "The claims of the removed pods are deleted too, and their data is lost.";
 
   /** Takes the changes back, and keeps all others. */
   public Step undo(List<Edit> newestFirst) {
@@ -34,7 +36,7 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
     var rewind = new Rewind(resource, live);
     newestFirst.forEach(rewind::takeBack);
     var step = rewind.object().map(this::undoTo)
-        .or(() -> live.map(_ -> new Step(live, Optional.empty(), List.of(), dataLoss().stream().toList())))
+        .or(() -> live.map(now -> new Step(live, Optional.empty(), List.of(), losses(now))))
         .orElseGet(() -> Step.none("It has been deleted since."));
     return step.conflicting(rewind.conflicts());
   }
@@ -53,8 +55,9 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
     if (live.isPresent() && Metadata.uid(live.get()).equals(Metadata.uid(wanted))) {
       return update(live.get(), wanted);
     }
-    return controller(wanted).map(owner -> Step.none("It was controlled by " + name(owner)
-        + ", which creates it again if it is needed. If that was deleted too, undo its deletion."))
+    return ApiObject.of(wanted).controller()
+        .map(owner -> Step.none("It was controlled by " + name(owner)
+            + ", which creates it again if it is needed. If that was deleted too, undo its deletion."))
         .orElseGet(() -> restore(wanted));
   }
 
@@ -66,6 +69,9 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
     owners(result).forEach(owner -> warnings.add(
         "Its owner, " + name(owner) + ", may have replaced it already, and may then delete one of the two."));
     lostContent().ifPresent(warnings::add);
+    if (resource.qualified().equals("jobs.batch")) {
+      warnings.add("The Job runs again from the start, even if it had finished.");
+    }
     return new Step(Optional.empty(), Optional.of(result), List.of(), warnings);
   }
 
@@ -84,8 +90,23 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
       warnings.add("It was deleted and created again. If an immutable field differs, delete it first.");
       lostContent().ifPresent(warnings::add);
     }
-    controller(now).ifPresent(owner -> warnings.add("It is controlled by " + name(owner) + ", which may revert this."));
+    ApiObject.of(now).controller()
+        .ifPresent(owner -> warnings.add("It is controlled by " + name(owner) + ", which may revert this."));
+    var set = statefulSet(result).spec();
+    if (set.persistentVolumeClaimRetentionPolicy().whenScaled().equals("Delete")
+        && set.replicas().orElse(1) < statefulSet(now).spec().replicas().orElse(1)) {
+      warnings.add(CLAIMS_LOST);
+    }
     return new Step(live, Optional.of(result), List.of(), warnings);
+  }
+
+  private List<String> losses(ObjectNode deleted) {
+    var claims = statefulSet(deleted).spec().persistentVolumeClaimRetentionPolicy().whenDeleted();
+    return claims.equals("Delete") ? List.of(CLAIMS_LOST) : dataLoss().stream().toList();
+  }
+
+  private StatefulSet statefulSet(ObjectNode object) {
+    return resource.qualified().equals("statefulsets.apps") ? StatefulSet.of(object) : StatefulSet.ABSENT;
   }
 
   private Optional<String> dataLoss() {
@@ -128,10 +149,6 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
 
   private static List<OwnerReference> owners(ObjectNode object) {
     return ApiObject.of(object).metadata().ownerReferences();
-  }
-
-  private static Optional<OwnerReference> controller(ObjectNode object) {
-    return owners(object).stream().filter(owner -> owner.controller().orElse(false)).findFirst();
   }
 
   private static String name(OwnerReference owner) {

@@ -93,6 +93,32 @@ final class StepPlannerTest {
     assertEquals(Optional.empty(), planner.undo(List.of(new Edit.Updated(owned("gone"), orphan))).result());
   }
 
+  @Test
+  void deleting_a_claim_is_a_conflict_once_it_can_have_data() {
+    var claim = "metadata: {uid: u1}\nstatus:\n  phase: ";
+    assertSays("written",
+        planner("persistentvolumeclaims", object(claim + "Bound")).undo(List.of(CREATED)).conflicts());
+    assertEquals(List.of(),
+        planner("persistentvolumeclaims", object(claim + "Pending")).undo(List.of(CREATED)).conflicts());
+  }
+
+  @Test
+  void a_restored_job_is_announced_to_run_again() {
+    assertSays("runs again", planner("jobs", null).restore(object("{metadata: {name: migrate}}")).warnings());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"whenDeleted, 1, 0", "whenScaled, 0, 1"})
+  void a_stateful_set_that_deletes_its_claims_gets_a_warning(String policy, int onDelete, int onScale) {
+    var set = "metadata: {uid: u1}\nspec:\n  persistentVolumeClaimRetentionPolicy: {" + policy + ": Delete}\n";
+    var planner = planner("statefulsets", object(set + "  replicas: 2"));
+    assertEquals(onDelete, planner.undo(List.of(CREATED)).warnings().size());
+    // The console asks for consent when it finds these words.
+    assertEquals(onScale, planner.restore(object(set + "  replicas: 1")).warnings().stream()
+        .filter(warning -> warning.contains("data is lost")).count());
+    assertEquals(List.of(), planner.restore(object(set + "  replicas: 3")).warnings());
+  }
+
   @ParameterizedTest
   @CsvSource({"persistentvolumeclaims", "persistentvolumes", "namespaces", "customresourcedefinitions"})
   void the_loss_of_data_is_announced(String plural) {
