@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats versions for a terminal. Users choose names and values, so control characters are escaped. */
-final class HistoryText {
+public final class HistoryText {
   private static final List<String> HEAD = List.of("REVISION", "TIME", "CHANGE", "USER", "MANAGER");
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\t\n]]");
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\t\n]]");
   private static final int CONTEXT_LINES = 3;
   private static final int COLUMN_GAP = 3;
 
@@ -70,7 +70,7 @@ final class HistoryText {
     return CONTROL.matcher(text).replaceAll(found -> "\\\\x%02x".formatted((int) found.group().charAt(0)));
   }
 
-  static String line(String text) {
+  public static String line(String text) {
     return printable(text).replace("\n", "\\n");
   }
 

@@ -1,17 +1,16 @@
 package dev.keelson.dist.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.dist.history.HistoryText;
 import dev.keelson.localcluster.plan.Scripts;
 import dev.keelson.orchestrator.operations.status.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Formats a diagnosis for a terminal. Findings quote users' texts, so control characters are replaced. */
+/** Formats a diagnosis for a terminal. Findings quote users' texts, so control characters are escaped. */
 final class WhyText {
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]+");
   private static final int RELATED_MAX = 3;
 
   private final StringBuilder text = new StringBuilder();
@@ -60,7 +59,7 @@ final class WhyText {
     var verb = switch (change.path("operation").asText()) {
       case "create" -> "created";
       case "delete" -> "deleted";
-      default -> change.has("terminating") ? "requested the deletion of" : "changed";
+      default -> change.has("deletionRequested") ? "requested the deletion of" : "changed";
     };
     field("Last change", change.path("user").asText() + " " + verb + " " + name(change) + " at "
         + change.path("time").asText());
@@ -115,6 +114,6 @@ final class WhyText {
   }
 
   private void line(String line) {
-    text.append(CONTROL.matcher(line).replaceAll(" ")).append('\n');
+    text.append(HistoryText.line(line)).append('\n');
   }
 }

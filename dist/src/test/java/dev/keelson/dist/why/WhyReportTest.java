@@ -73,7 +73,7 @@ final class WhyReportTest {
             'user': 'bob', 'time': 'T'}}]}""");
     assertEquals("""
         ERROR Deployment web in shop (CrashLoop)
-          Cause:         It [2J exits.
+          Cause:         It\\x1b[2J\\nexits.
           Remedy:        Fix it.
           Related:       Pod web-1
           Logs:          kubectl logs web-1 -n shop --kubeconfig 'my file' -c app --previous

@@ -72,6 +72,10 @@ public final class WatchCache implements AutoCloseable {
     return feed.present().now().filter(now -> now.revision() >= revision).flatMap(now -> now.entries().find(key));
   }
 
+  public boolean isFilled() {
+    return feed.present().now().isPresent();
+  }
+
   /** False for a cache that has not been filled. */
   public boolean isBehind(long revision) {
     return feed.present().now().filter(now -> now.revision() < revision).isPresent();

@@ -49,6 +49,12 @@ public final class CatalogLookup implements Lookup {
     return catalog.stored(group, plural).map(Served::stored);
   }
 
+  /** The stored resources whose objects are in memory already. */
+  public List<Resource> filled() {
+    return catalog.registry().stored().stream().flatMap(each -> catalog.stored(each.group(), each.plural()).stream())
+        .filter(served -> served.cache().isFilled()).map(Served::stored).toList();
+  }
+
   /** As {@link #find}, but not parsed. */
   public Optional<Entry> entry(String group, String plural, String namespace, String name) {
     var served = served(group, plural);

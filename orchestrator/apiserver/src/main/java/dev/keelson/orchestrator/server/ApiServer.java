@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.console.ConsoleFiles;
+import dev.keelson.orchestrator.admission.webhook.Webhooks;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
@@ -130,6 +131,15 @@ public final class ApiServer implements AutoCloseable {
   /** Checks no permissions. */
   public CatalogLookup caches() {
     return wiring.lookup();
+  }
+
+  /** Whether the store serves reads, which takes a quorum. May block. */
+  public boolean isStoreWell() {
+    return wiring.isStoreWell();
+  }
+
+  public Webhooks webhooks(boolean isMutating) {
+    return wiring.extensions().webhooks(isMutating);
   }
 
   public WorkloadsPage workloads() {

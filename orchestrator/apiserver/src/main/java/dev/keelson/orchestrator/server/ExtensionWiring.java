@@ -24,6 +24,7 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissi
 import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.webhook.HttpsCaller;
 import dev.keelson.serving.lifecycle.Closer;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -44,15 +45,19 @@ final class ExtensionWiring {
   private final Converter converter;
   private final Lookup lookup;
 
-  ExtensionWiring(Lookup lookup, Authorizer authorizer, RandomGenerator random) {
+  ExtensionWiring(Lookup lookup, Authorizer authorizer, RandomGenerator random, InstantSource clock) {
     Supplier<String> ids = () -> new UUID(random.nextLong(), random.nextLong()).toString();
-    this.mutating = new Webhooks(lookup, authorizer, ids);
-    this.validating = new Webhooks(lookup, authorizer, ids);
+    this.mutating = new Webhooks(lookup, authorizer, ids, clock);
+    this.validating = new Webhooks(lookup, authorizer, ids, clock);
     this.lookup = lookup;
     this.authorizer = authorizer;
     this.policies = new Policies(lookup, authorizer);
     this.caller = new HttpsCaller(lookup, random);
     this.converter = new Converter(caller, ids);
+  }
+
+  Webhooks webhooks(boolean isMutating) {
+    return isMutating ? mutating : validating;
   }
 
   Converter converter() {

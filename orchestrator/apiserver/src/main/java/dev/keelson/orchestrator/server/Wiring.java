@@ -171,7 +171,7 @@ final class Wiring {
     this.relay = relay();
     this.agents = new NodeDestinations(lookup, settings.nodes().addressTypes());
     this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
-    this.extensions = new ExtensionWiring(lookup, access.authorizer(), random);
+    this.extensions = new ExtensionWiring(lookup, access.authorizer(), random, clock);
     this.workloads = new WorkloadsPage(lookup::entries, access(), clock);
     this.lastChanges = new LastChanges(store, settings.history(), catalog::registry, access(), clock);
   }
@@ -208,6 +208,10 @@ final class Wiring {
 
   CatalogLookup lookup() {
     return lookup;
+  }
+
+  ExtensionWiring extensions() {
+    return extensions;
   }
 
   WorkloadsPage workloads() {
@@ -446,7 +450,7 @@ final class Wiring {
     return call -> call.replyBytes(200, type, body.get().getBytes(StandardCharsets.UTF_8));
   }
 
-  private boolean isStoreWell() {
+  boolean isStoreWell() {
     try {
       store.probe();
       return true;

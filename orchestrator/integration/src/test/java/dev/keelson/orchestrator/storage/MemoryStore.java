@@ -27,6 +27,7 @@ public final class MemoryStore implements ObjectStore {
   private long compactedTo;
   private long revision = 1;
   private int refusals;
+  private volatile boolean probesFail;
   private volatile boolean diskShort;
   private volatile boolean external = true;
   private String delayed = "";
@@ -104,6 +105,17 @@ public final class MemoryStore implements ObjectStore {
   @Override
   public boolean isExternal() {
     return external;
+  }
+
+  public void failProbes() {
+    probesFail = true;
+  }
+
+  @Override
+  public void probe() {
+    if (probesFail) {
+      throw Refusals.unavailable("etcdserver: no leader");
+    }
   }
 
   /** The next {@code count} reads of pages find nobody. */

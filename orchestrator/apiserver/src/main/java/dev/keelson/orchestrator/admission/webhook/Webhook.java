@@ -24,6 +24,7 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.SideEffectClass;
 import dev.keelson.orchestrator.webhook.Caller;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,13 +38,14 @@ import java.util.stream.Stream;
  */
 record Webhook(
     String configuration, MutatingWebhook definition, MatchScope interest, Optional<MatchConditions> conditions,
-    Supplier<String> ids) {
+    Supplier<String> ids, FailedCalls failures) {
   private static final int SECONDS = 10;
 
-  static Webhook of(String configuration, MutatingWebhook definition, Supplier<String> ids) {
+  static Webhook of(String configuration, MutatingWebhook definition, Supplier<String> ids, InstantSource clock) {
     var conditions = definition.matchConditions();
     return new Webhook(configuration, definition, MatchScope.ofWebhook(definition),
-        conditions.isEmpty() ? Optional.empty() : Optional.of(MatchConditions.of(conditions)), ids);
+        conditions.isEmpty() ? Optional.empty() : Optional.of(MatchConditions.of(conditions)), ids,
+        new FailedCalls(clock));
   }
 
   String name() {
@@ -96,6 +98,7 @@ record Webhook(
       if (!uid.equals(response.path("uid").textValue())) {
         throw new CallFailed("expected response.uid=\"" + uid + "\", got " + response.path("uid"));
       }
+      failures.clear();
       response.path("warnings").forEach(warning -> review.warnings().accept(warning.asText()));
       response.path("auditAnnotations").properties()
           .forEach(each -> AuditContext.current().annotate(name() + "/" + each.getKey(), each.getValue().asText()));
@@ -104,6 +107,7 @@ record Webhook(
       }
       return Optional.of(response);
     } catch (CallFailed failed) {
+      failures.add(String.valueOf(failed.getMessage()));
       if (isStrict()) {
         throw Refusals.internal("failed calling webhook \"" + name() + "\": " + failed.getMessage());
       }

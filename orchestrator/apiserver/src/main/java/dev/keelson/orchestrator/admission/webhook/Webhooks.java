@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ public final class Webhooks {
   private final Lookup lookup;
   private final Authorizer authorizer;
   private final Supplier<String> ids;
+  private final InstantSource clock;
 
   /**
    * There are none yet.
@@ -30,19 +32,26 @@ public final class Webhooks {
    * @param authorizer answers what conditions ask
    * @param ids names for questions, each given once
    */
-  public Webhooks(Lookup lookup, Authorizer authorizer, Supplier<String> ids) {
+  public Webhooks(Lookup lookup, Authorizer authorizer, Supplier<String> ids, InstantSource clock) {
     this.lookup = lookup;
     this.authorizer = authorizer;
     this.ids = ids;
+    this.clock = clock;
   }
 
   public void put(ApiObject configuration) {
     configurations.put(configuration.name(), MutatingWebhookConfiguration.of(configuration.json()).webhooks().stream()
-        .map(webhook -> Webhook.of(configuration.name(), webhook, ids)).toList());
+        .map(webhook -> Webhook.of(configuration.name(), webhook, ids, clock)).toList());
   }
 
   public void remove(ApiObject configuration) {
     configurations.remove(configuration.name());
+  }
+
+  /** Empty if the last call got a response, or if there was none since the configuration changed. */
+  public Optional<FailedCalls.Outage> outage(String configuration, String name) {
+    return configurations.getOrDefault(configuration, List.of()).stream().filter(each -> each.name().equals(name))
+        .findFirst().flatMap(each -> each.failures().outage());
   }
 
   /** A matching webhook, with the version in which it wants to get the write. */

@@ -2,7 +2,7 @@
  * Admission webhooks: servers of users that can change or reject a write.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.admission.webhook.Webhooks}. A watch replaces them in a concurrent map;
- * requests only read.
+ * requests read them, and note failed calls.
  *
  * <p>Must not know: storage.
  */

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.history.HistoryLog;
 import dev.keelson.orchestrator.history.HistoryLog.Entry;
 import dev.keelson.orchestrator.history.HistorySettings;
 import dev.keelson.orchestrator.history.ObjectName;
+import dev.keelson.orchestrator.history.read.Effects.Effect;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.Names;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds the last change before a problem began. Cheap enough for polling; a server has one instance. Any thread. */
 public final class LastChanges {
@@ -34,6 +36,7 @@ public final class LastChanges {
   private final Supplier<Registry> registry;
   private final Access access;
   private final NotableChanges notable;
+  private final Effects effects = new Effects();
 
   /**
    * One problem.
@@ -59,15 +62,32 @@ public final class LastChanges {
   public List<Optional<ObjectNode>> before(User user, List<Problem> problems) {
     var suspects = problems.stream().flatMap(problem -> problem.suspects().stream()).collect(Collectors.toSet());
     List<Entry> entries = suspects.isEmpty() || !settings.isOn() || user.isIn(Names.NODES) ? List.of() : notable.read();
-    var visibility = new Visibility(access, user, new LiveObjects(store, registry.get())::namespace);
+    var live = new LiveObjects(store, registry.get());
+    var reader = effects.new Reader(live);
+    var visibility = new Visibility(access, user, live::namespace);
     entries.forEach(visibility::notice);
     var byObject = entries.stream().filter(entry -> suspects.contains(entry.key().object()) && visibility.shows(entry))
         .collect(Collectors.groupingBy(entry -> entry.key().object()));
     return problems.stream().map(problem -> problem.suspects().stream()
-        .flatMap(suspect -> byObject.getOrDefault(suspect, List.of()).stream()
-            .filter(entry -> problem.began().map(began -> precedes(entry, began)).orElse(true))
-            .max(PREFERRED_LAST).stream())
+        .flatMap(suspect -> last(byObject.getOrDefault(suspect, List.of()), problem.began(), reader).stream())
         .max(AMONG_SUSPECTS).map(entry -> Version.of(entry).json())).toList();
+  }
+
+  /** The objects whose deletion has begun, and has not finished. Checks no permissions; throws the store's refusals. */
+  public List<ObjectName> terminating() {
+    return settings.isOn() ? notable.terminating() : List.of();
+  }
+
+  /** Scaling can exceed a quota or the nodes, but only the time of the problem can show that it did. */
+  private static Optional<Entry> last(List<Entry> oldestFirst, Optional<Instant> began, Effects.Reader reader) {
+    return IntStream.range(0, oldestFirst.size()).boxed()
+        .filter(index -> began.map(time -> precedes(oldestFirst.get(index), time)).orElse(true))
+        .sorted(Comparator.comparing(oldestFirst::get, PREFERRED_LAST.reversed()))
+        .filter(index -> {
+          var next = Optional.of(index + 1).filter(later -> later < oldestFirst.size()).map(oldestFirst::get);
+          var effect = reader.of(oldestFirst.get(index), next);
+          return effect == Effect.OTHER || (effect == Effect.SCALING && began.isPresent());
+        }).findFirst().map(oldestFirst::get);
   }
 
   /** Times in objects are cut to whole seconds, and those of creation and deletion are taken before the record's. */

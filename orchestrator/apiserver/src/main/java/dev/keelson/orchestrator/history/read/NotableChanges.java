@@ -1,15 +1,21 @@
 package dev.keelson.orchestrator.history.read;
 
+import dev.keelson.orchestrator.history.ChangeRecord.Operation;
 import dev.keelson.orchestrator.history.HistoryLog;
 import dev.keelson.orchestrator.history.HistoryLog.Entry;
+import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.status.Refusals;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * The newest changes without the controllers' bookkeeping, in memory. A call reads only the records that are new since
@@ -33,6 +39,7 @@ final class NotableChanges {
 
   // From here on: guarded by the lock.
   private final NavigableMap<Long, Entry> byRevision = new TreeMap<>();
+  private final SequencedMap<String, ObjectName> terminatingByUid = new LinkedHashMap<>();
   private long readToMillis;
   private long rereadMillis;
 
@@ -41,13 +48,22 @@ final class NotableChanges {
     this.clock = clock;
   }
 
-  /** Throws a refusal if the store does not respond. */
+  /** The oldest first. */
   List<Entry> read() {
+    return refreshed(byRevision::values);
+  }
+
+  List<ObjectName> terminating() {
+    return refreshed(terminatingByUid::values);
+  }
+
+  /** Throws a refusal if the store does not respond. */
+  private <T> List<T> refreshed(Supplier<Collection<T>> view) {
     try {
       if (lock.tryLock(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
         try {
           refresh();
-          return List.copyOf(byRevision.values());
+          return List.copyOf(view.get());
         } finally {
           lock.unlock();
         }
@@ -62,6 +78,7 @@ final class NotableChanges {
     var now = clock.instant();
     if (now.toEpochMilli() >= rereadMillis || now.toEpochMilli() < readToMillis) {
       byRevision.clear();
+      terminatingByUid.clear();
       readToMillis = 0;
       rereadMillis = now.plus(REREAD_INTERVAL).toEpochMilli();
     }
@@ -72,6 +89,15 @@ final class NotableChanges {
   }
 
   private void add(Entry entry) {
+    var result = entry.change().result();
+    if (entry.change().operation() == Operation.DELETE) {
+      terminatingByUid.remove(result.uid());
+    } else if (result.terminating()) {
+      terminatingByUid.put(result.uid(), entry.key().object());
+      if (terminatingByUid.size() > ENTRIES_MAX) {
+        terminatingByUid.pollFirstEntry();
+      }
+    }
     if (isNotable(entry)) {
       byRevision.put(entry.change().revision(), entry);
       if (byRevision.size() > ENTRIES_MAX) {

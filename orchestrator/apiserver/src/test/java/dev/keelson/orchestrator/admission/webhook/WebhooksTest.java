@@ -22,6 +22,7 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConf
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Test;
 final class WebhooksTest {
   private static final String MORE = "[{\"op\":\"add\",\"path\":\"/data/more\",\"value\":\"1\"}]";
 
-  private final Webhooks webhooks = new Webhooks(new FakeLookup(), _ -> Decision.noOpinion(), () -> "id-" + called());
+  private final Webhooks webhooks =
+      new Webhooks(new FakeLookup(), _ -> Decision.noOpinion(), () -> "id-" + called(), () -> Instant.EPOCH);
   private final Reviews maps = Reviews.of("v1", "configmaps");
   private final List<String> called = new ArrayList<>();
 
@@ -140,6 +142,17 @@ final class WebhooksTest {
     configure("a", "silent", "failurePolicy: Fail");
     var refusal = assertThrows(Refusal.class, () -> new ValidatingWebhooks(webhooks, this::call).check(map()));
     assertEquals("Internal error occurred: failed calling webhook \"a.example.com\": nobody there", refusal.text());
+  }
+
+  @Test
+  void a_failed_call_is_remembered_until_any_response() {
+    configure("a", "deny", "failurePolicy: Ignore");
+    new ValidatingWebhooks(webhooks, (_, _, _) -> {
+      throw new CallFailed("bad certificate");
+    }).check(map());
+    assertEquals("bad certificate", webhooks.outage("a", "a.example.com").orElseThrow().error());
+    assertThrows(Refusal.class, () -> new ValidatingWebhooks(webhooks, this::call).check(map()));
+    assertTrue(webhooks.outage("a", "a.example.com").isEmpty());
   }
 
   @Test

@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.history.read;
 
 import static dev.keelson.orchestrator.history.RecordedObjects.USUAL;
-import static dev.keelson.orchestrator.history.RecordedObjects.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.MastersAuthorizer;
+import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.RecordedObjects;
 import dev.keelson.orchestrator.registry.Author;
@@ -15,6 +17,7 @@ import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.user.User;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LastChangesTest {
   private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
@@ -78,6 +83,34 @@ final class LastChangesTest {
     objects.pass(Duration.ofSeconds(1));
     store.deleteRange("/keelson/history/", "/keelson/history0");
     assertEquals("", author(ROOT, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      metadata: {labels: {team: a}, generation: 2}                                        | alice | alice
+      spec: {template: {metadata: {annotations: {kubectl.kubernetes.io/restartedAt: t}}}} | alice | alice
+      spec: {replicas: 3}                                                                 | bob   | alice
+      spec: {replicas: 0}                                                                 | bob   | bob
+      spec: {template: {metadata: {labels: {app: b}}}}                                    | bob   | bob
+      """)
+  void an_edit_that_breaks_nothing_is_not_blamed(String edit, String withTime, String withoutTime) throws IOException {
+    var deployments = objects.of("deployments");
+    var stored = deployments.create(object("a", "1"), by("alice"));
+    var suspects = List.of(new ObjectName("apps", "deployments", "default", "a"));
+    var problems = List.of(new LastChanges.Problem(suspects, Optional.of(start)),
+        new LastChanges.Problem(suspects, Optional.empty()));
+    for (var step : List.of(Map.entry("bob", edit), Map.entry("carol", "metadata: {annotations: {note: b}}"))) {
+      ObjectNode edited = new ObjectMapper().readerForUpdating(stored.deepCopy()).readValue(Yaml.node(step.getValue()));
+      stored = deployments.replace(edited, stored, by(step.getKey())).orElseThrow();
+      assertEquals(List.of(withTime, withoutTime),
+          changes.before(ROOT, problems).stream().map(change -> change.orElseThrow().path("user").asText()).toList());
+    }
+  }
+
+  private static ObjectNode object(String name, String value) {
+    var object = RecordedObjects.object(name, value);
+    object.putObject("data").put("value", value);
+    return object;
   }
 
   private String author(User user, int beganSeconds) {

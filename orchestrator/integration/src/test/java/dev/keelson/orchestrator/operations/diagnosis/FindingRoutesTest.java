@@ -8,16 +8,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import dev.keelson.orchestrator.types.core.v1.Secret;
@@ -27,6 +32,7 @@ import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.workload.WorkloadsPage;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -180,6 +186,41 @@ final class FindingRoutesTest {
         assertFalse(page.path("kinds").isEmpty());
         assertTrue(page.at("/diagnosis/failed/0").asText().contains(expected), page.toString());
       }
+    }
+  }
+
+  @Test
+  void a_stuck_custom_resource_is_found_without_naming_it(@TempDir Path directory) throws Exception {
+    var boats = new ResourceType("a.test", "v1", "boats", "Boat");
+    try (var other = LiveApi.startWithHistory(directory);
+        var _ = FindingRoutes.addTo(other.server(), InstantSource.fixed(Instant.now().plus(Duration.ofHours(1))))) {
+      other.admin().create(CustomResourceDefinition.TYPE, "", CustomResourceDefinition.of(Yaml.object("""
+          {metadata: {name: boats.a.test}, spec: {group: a.test, scope: Namespaced, names: {plural: boats, kind: Boat},
+           versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}""")));
+      var patience = new Patience();
+      while (other.server().caches().resource("a.test", "boats").isEmpty()) {
+        assertTrue(patience.lasts());
+      }
+      other.admin().create(boats, "default",
+          Yaml.object("{apiVersion: a.test/v1, kind: Boat, metadata: {name: ark, finalizers: [a.test/hold]}}"));
+      assertEquals(List.of(), objects(other.admin().read(DEFAULT)));
+      assertFalse(other.server().caches().filled().stream().anyMatch(Resource::isCustom));
+
+      other.admin().delete(boats, new ObjectKey("default", "ark"), Deletion.usual());
+      assertEquals(List.of("ark"), objects(other.admin().read(DEFAULT)));
+      assertTrue(other.server().caches().filled().stream().anyMatch(Resource::isCustom));
+      assertFalse(other.user("stranger").read(DEFAULT).toString().contains("boats"));
+    }
+  }
+
+  @Test
+  void a_server_without_its_store_gives_no_verdict(@TempDir Path directory) throws Exception {
+    var store = new MemoryStore(true);
+    try (var other = LiveApi.start(directory, store, Clock.systemUTC(), new SecureRandom());
+        var _ = FindingRoutes.addTo(other.server(), InstantSource.fixed(Instant.now()))) {
+      assertEquals(List.of(), objects(other.admin().read(DEFAULT)));
+      store.failProbes();
+      assertTrue(other.admin().read(DEFAULT).at("/failed/0").asText().contains("last known state"));
     }
   }
 }

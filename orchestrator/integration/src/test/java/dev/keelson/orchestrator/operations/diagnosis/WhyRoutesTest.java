@@ -21,6 +21,7 @@ import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.user.User;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -65,6 +66,10 @@ final class WhyRoutesTest {
     api.admin().create(ResourceTypes.SERVICES, "default",
         Yaml.object("{metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}"));
     pod("bound", "500m", "nodeName: secret-node");
+    api.admin().create(PersistentVolumeClaim.TYPE, "default", PersistentVolumeClaim.of(Yaml.object("""
+        {metadata: {name: data},
+         spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}""")));
+    pod("stateful", "1", "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]");
     pod("big", "2", "");
     pod("gated", "1", "schedulingGates: [{name: quota}]");
     pod("foreign", "1", "schedulerName: other");
@@ -121,6 +126,12 @@ final class WhyRoutesTest {
 
   private static int refusal(ApiClient client, String path) {
     return assertThrows(Refusal.class, () -> client.read(path)).code();
+  }
+
+  @Test
+  void the_missing_class_of_a_claim_is_named() {
+    var explanation = api.admin().read(POD + "stateful").toString();
+    assertTrue(explanation.contains("Create the StorageClass fast, or replace the claim data"), explanation);
   }
 
   @Test

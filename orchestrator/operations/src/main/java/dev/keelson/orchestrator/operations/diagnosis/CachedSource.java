@@ -1,22 +1,28 @@
 package dev.keelson.orchestrator.operations.diagnosis;
 
-import dev.keelson.orchestrator.authz.Access;
+import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Source;
+import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
 import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads the watch caches. A resource that this server does not serve has no objects. Any thread that may block. */
-record CachedSource(CatalogLookup caches, Access access, User user) implements Source {
+record CachedSource(ApiServer server, User user) implements Source {
+  CatalogLookup caches() {
+    return server.caches();
+  }
+
   @Override
   public boolean allows(Source.Attempt attempt) {
-    return access.allows(attributes(attempt));
+    return server.access().allows(attributes(attempt));
   }
 
   /** As in a direct request: a RoleBinding grants nothing cluster-scoped, except for its own Namespace. */
@@ -29,18 +35,23 @@ record CachedSource(CatalogLookup caches, Access access, User user) implements S
 
   @Override
   public boolean isNamespaced(ObjectType<?> type) {
-    return !caches.isClusterScoped(type.group(), type.plural());
+    return !caches().isClusterScoped(type.group(), type.plural());
   }
 
   @Override
   public List<Entry> entries(ObjectType<?> type, String namespace) {
-    return caches.entries(type.group(), type.plural(), scoped(type, namespace)).orElse(List.of());
+    return caches().entries(type.group(), type.plural(), scoped(type, namespace)).orElse(List.of());
   }
 
   @Override
   public Optional<Entry> entry(ObjectType<?> type, String namespace, String name) {
-    return caches.resource(type.group(), type.plural())
-        .flatMap(_ -> caches.entry(type.group(), type.plural(), namespace, name));
+    return caches().resource(type.group(), type.plural())
+        .flatMap(_ -> caches().entry(type.group(), type.plural(), namespace, name));
+  }
+
+  @Override
+  public Optional<Outage> outage(Ref configuration, String webhook) {
+    return server.webhooks(configuration.is(MutatingWebhookConfiguration.TYPE)).outage(configuration.name(), webhook);
   }
 
   String scoped(ObjectType<?> type, String namespace) {

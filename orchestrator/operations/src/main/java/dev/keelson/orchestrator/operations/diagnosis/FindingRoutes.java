@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Source;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Survey;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceChecks;
 import dev.keelson.orchestrator.operations.diagnosis.workload.WorkloadChecks;
+import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,8 +94,7 @@ public final class FindingRoutes {
     if (resource.namespaced() && named.namespace().isEmpty()) {
       throw Refusals.badRequest("the parameter \"namespace\" is required for " + named.qualified());
     }
-    var type = new ObjectType<ApiObject>(resource.group(), resource.version().version(), resource.plural(),
-        resource.kind(), ValueType.struct(ApiObject::of));
+    var type = type(resource);
     var namespace = source.scoped(type, named.namespace());
     server.access().require(source.attributes(new Source.Attempt(type, namespace, name)));
     if (source.entry(type, namespace, name).isEmpty()) {
@@ -118,19 +119,46 @@ public final class FindingRoutes {
   }
 
   private CachedSource source(User user) {
-    return new CachedSource(server.caches(), server.access(), user);
+    return new CachedSource(server, user);
   }
 
   private ObjectNode diagnose(CachedSource source, Scope scope, List<Check<?>> extra, Duration patience) {
     return runs.get(source.user(), scope, patience, () -> {
+      boolean current = server.isStoreWell();
+      var further = Stream.concat(extra.stream(), finalizerChecks(current)).toList();
       var facts = new Facts(source, clock.instant());
       long deadline = facts.now().plus(RUN_MAX).toEpochMilli();
-      var diagnosis = survey().run(facts, scope, extra,
+      var diagnosis = survey().run(facts, scope, further,
           () -> clock.millis() > deadline || Thread.currentThread().isInterrupted());
       var granted = facts.granted();
-      return new DiagnosisRuns.Result(withChanges(source.user(), diagnosis),
-          () -> granted.stream().allMatch(source::allows));
+      var json = current ? withChanges(source.user(), diagnosis)
+          : DiagnosisJson.andFailed(DiagnosisJson.of(diagnosis, List.of()),
+              "The store does not respond and may have lost its quorum, so this is the last known state.");
+      return new DiagnosisRuns.Result(json, () -> granted.stream().allMatch(source::allows));
     });
+  }
+
+  /** Caching every resource would cost memory, so one is added only while the history shows an unfinished deletion. */
+  private Stream<Check<?>> finalizerChecks(boolean withHistory) {
+    var deleting = (withHistory ? terminating() : List.<ObjectName>of()).stream()
+        .flatMap(object -> server.caches().resource(object.group(), object.resource()).stream());
+    var resources = new TreeMap<String, Resource>();
+    Stream.concat(server.caches().filled().stream(), deleting).forEach(each -> resources.put(each.qualified(), each));
+    return resources.values().stream().filter(each -> each.isCustom() || !each.plural().equals("events"))
+        .map(each -> ClusterChecks.ofAnyKind(type(each)));
+  }
+
+  private List<ObjectName> terminating() {
+    try {
+      return server.lastChanges().terminating();
+    } catch (Refusal _) {
+      return List.of(); // the next run adds them
+    }
+  }
+
+  private static ObjectType<ApiObject> type(Resource resource) {
+    return new ObjectType<>(resource.group(), resource.version().version(), resource.plural(), resource.kind(),
+        ValueType.struct(ApiObject::of));
   }
 
   /** The checks are loaded by the first request, not at the server's start. */
@@ -148,7 +176,6 @@ public final class FindingRoutes {
     try {
       return DiagnosisJson.of(diagnosis, server.lastChanges().before(user, problems));
     } catch (Refusal _) {
-      // Without a quorum, the caches still answer, but the store does not.
       return DiagnosisJson.andFailed(DiagnosisJson.of(diagnosis, List.of()),
           "The history cannot be read, so no changes are named.");
     }

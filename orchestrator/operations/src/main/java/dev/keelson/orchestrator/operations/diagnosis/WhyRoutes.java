@@ -60,7 +60,7 @@ public final class WhyRoutes {
   private Explanation pod(ApiCall call) throws InterruptedException {
     var client = server.client(call.user());
     var pod = slots.run(() -> client.get(Pod.TYPE, key(call, "namespace", "name")));
-    var facts = new Facts(new CachedSource(server.caches(), server.access(), call.user()), SystemTime.CLOCK.instant());
+    var facts = new Facts(new CachedSource(server, call.user()), SystemTime.CLOCK.instant());
     if (!pod.spec().nodeName().isEmpty() || pod.isDeleting() || PodPhases.isEnded(pod)) {
       return slots.run(() -> PodProgress.explain(pod, facts));
     }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.cluster;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.types.ObjectType;
@@ -59,10 +60,10 @@ final class AutoscalerChecks {
     var message = failure.message().replaceFirst("^the HPA [^:]*: ", "");
     boolean lacksRequest = message.contains("missing request for");
     var finding = failure.reason().endsWith("Metric")
-        ? Finding.warning("AutoscalerWithoutMetrics", self, Reported.sentence("The autoscaler has no metrics", message),
+        ? Finding.warning("AutoscalerWithoutMetrics", self, Phrases.quoting("The autoscaler has no metrics", message),
             lacksRequest ? "Give each container of the target a request for this resource."
                 : "Check that the target's pods are ready, and that an API serves this metric.")
-        : Finding.warning("AutoscalerFailing", self, Reported.sentence("The autoscaler cannot scale", message),
+        : Finding.warning("AutoscalerFailing", self, Phrases.quoting("The autoscaler cannot scale", message),
             "Check the scaleTargetRef, and that no other autoscaler selects the same pods.");
     var since = Reported.since(failure);
     return finding.since(since).pendingUntil(since.plus(lacksRequest ? References.GRACE : GRACE));

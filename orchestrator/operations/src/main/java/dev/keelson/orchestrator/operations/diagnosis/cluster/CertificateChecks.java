@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 final class CertificateChecks {
   private static final String KEY = "tls.crt";
   private static final Duration AHEAD_MAX = Duration.ofDays(30);
+  /** For a Secret that a person has to renew, however short its lifetime is. */
+  private static final Duration MANUAL_AHEAD_MIN = Duration.ofDays(14);
   /** Issuers renew when a third of the lifetime is left, so with a sixth the renewal is overdue. */
   private static final int LIFETIME_PARTS = 6;
 
@@ -32,17 +34,21 @@ final class CertificateChecks {
   /** Only the first certificate counts: clients may not need an expired one further up the chain. */
   private static Optional<Finding> ofSecret(Secret secret, Instant now) {
     var pem = secret.data().getOrZero(KEY);
+    boolean hasIssuer = !secret.metadata().ownerReferences().isEmpty()
+        || !secret.label("controller.cert-manager.io/fao").isEmpty();
+    var aheadMin = hasIssuer ? Duration.ZERO : MANUAL_AHEAD_MIN;
     return pem.length == 0 ? Optional.empty() // a placeholder that an issuer fills
-        : judge(Ref.of(Secret.TYPE, secret), KEY, parse(pem).findFirst(), now);
+        : judge(Ref.of(Secret.TYPE, secret), KEY, parse(pem).findFirst(), aheadMin, now);
   }
 
   /** A bundle keeps the old CA during a rotation, so the one that lasts longest counts. */
   static Optional<Finding> ofBundle(Ref object, byte[] pem, Instant now) {
     return pem.length == 0 ? Optional.empty()
-        : judge(object, "caBundle", parse(pem).max(Comparator.comparing(CertificateChecks::end)), now);
+        : judge(object, "caBundle", parse(pem).max(Comparator.comparing(CertificateChecks::end)), Duration.ZERO, now);
   }
 
-  private static Optional<Finding> judge(Ref object, String field, Optional<X509Certificate> found, Instant now) {
+  private static Optional<Finding> judge(
+      Ref object, String field, Optional<X509Certificate> found, Duration aheadMin, Instant now) {
     if (found.isEmpty()) {
       return Optional.of(Finding.warning("CertificateInvalid", object, "Its " + field + " is not a PEM certificate.",
           "Replace it with a certificate in PEM format, encoded in base64 once."));
@@ -57,7 +63,8 @@ final class CertificateChecks {
           .since(end).withoutSuspects());
     }
     var ahead = Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(LIFETIME_PARTS);
-    return now.isBefore(end.minus(ahead)) || now.isBefore(end.minus(AHEAD_MAX)) ? Optional.empty() : Optional.of(
+    long seconds = Math.clamp(ahead.toSeconds(), aheadMin.toSeconds(), AHEAD_MAX.toSeconds());
+    return now.isBefore(end.minusSeconds(seconds)) ? Optional.empty() : Optional.of(
         Finding.warning("CertificateExpiring", object, name + " expires at " + end + ".", remedy).withoutSuspects());
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.cluster;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -21,7 +22,6 @@ import dev.keelson.orchestrator.volume.VolumeMatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Claims that cannot bind, or have lost their volume. */
 record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
@@ -34,14 +34,9 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
         (claim, facts) -> new ClaimChecks(claim, facts).findings()));
   }
 
-  /** The pods that name the claim, including those that have ended. */
-  static Stream<Pod> users(ApiObject claim, Facts facts) {
-    return facts.list(Pod.TYPE, claim.namespace()).orElse(List.of()).stream().filter(pod -> pod.spec().volumes()
-        .stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream()).anyMatch(claim.name()::equals));
-  }
-
   static List<Ref> liveUsers(ApiObject claim, Facts facts) {
-    return users(claim, facts).filter(pod -> !PodPhases.isEnded(pod)).map(pod -> Ref.of(Pod.TYPE, pod)).toList();
+    return facts.users(claim).stream().filter(pod -> !PodPhases.isEnded(pod))
+        .map(pod -> Ref.of(Pod.TYPE, pod)).toList();
   }
 
   private List<Finding> findings() {
@@ -55,7 +50,7 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
           "Restore the volume, or delete the claim and create it again without its data.").suspecting(volume));
     }
     if (!volume.name().isEmpty()) {
-      return Optional.of(error("NoMatchingVolume", Reported.sentence("The claim cannot bind to the " + volume,
+      return Optional.of(error("NoMatchingVolume", Phrases.quoting("The claim cannot bind to the " + volume,
           obstacle(volume.name())), "Provide a free volume of this name that fits, or create the claim again without"
           + " volumeName.").relatedTo(volume).suspecting(volume));
     }
@@ -107,7 +102,7 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
 
   private Optional<Finding> failure() {
     return Reported.lastEvent(claim, "ProvisioningFailed", facts).map(event -> error("ProvisioningFailed",
-        Reported.sentence("The volume cannot be provisioned", event.message()),
+        Phrases.quoting("The volume cannot be provisioned", event.message()),
         "Correct the StorageClass, or create the claim again with a class and settings that work."));
   }
 

@@ -4,14 +4,19 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
+import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingWebhookConfiguration;
+import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
+import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import dev.keelson.orchestrator.types.batch.v1.CronJob;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
@@ -20,6 +25,8 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.ReplicationController;
+import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
 import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.networking.v1.Ingress;
@@ -41,15 +48,17 @@ final class DeletionChecks {
   private static final Duration CONTENT_GRACE = Duration.ofMinutes(5);
   private static final String RELEASE =
       "Start the controller that handles the finalizer; if it is gone for good, remove the finalizer from the object.";
-  /** Other checks read these kinds anyway. The conditions of a namespace cover all others. */
+  /** Other checks read these kinds anyway. */
   private static final List<ObjectType<?>> NAMESPACED = List.of(Pod.TYPE, Deployment.TYPE, ReplicaSet.TYPE,
       StatefulSet.TYPE, DaemonSet.TYPE, Job.TYPE, CronJob.TYPE, Service.TYPE, Ingress.TYPE, ConfigMap.TYPE,
-      Secret.TYPE, PersistentVolumeClaim.TYPE);
+      Secret.TYPE, PersistentVolumeClaim.TYPE, ReplicationController.TYPE, ResourceQuota.TYPE,
+      HorizontalPodAutoscaler.TYPE);
 
   private DeletionChecks() {}
 
   static List<Check<?>> all() {
-    var checks = new ArrayList<Check<?>>(List.of(of(Namespace.TYPE), of(Node.TYPE), of(PersistentVolume.TYPE)));
+    var checks = new ArrayList<Check<?>>(List.of(of(Namespace.TYPE), of(Node.TYPE), of(PersistentVolume.TYPE),
+        of(APIService.TYPE), of(MutatingWebhookConfiguration.TYPE), of(ValidatingWebhookConfiguration.TYPE)));
     NAMESPACED.forEach(type -> checks.add(of(type)));
     return checks;
   }
@@ -77,13 +86,14 @@ final class DeletionChecks {
 
   private static Finding held(Ref self, ApiObject object, Facts facts) {
     var finalizers = object.metadata().finalizers();
-    if (finalizers.contains("foregroundDeletion")) {
+    if (finalizers.contains("foregroundDeletion")
+        || finalizers.contains("customresourcecleanup.apiextensions.k8s.io")) {
       return Finding.warning(CODE, self, "The deletion waits until the objects that it owns are deleted.",
           "Check why these objects remain.").pendingUntil(deleted(object).plus(CONTENT_GRACE));
     }
     Finding finding;
     if (self.is(PersistentVolumeClaim.TYPE) && finalizers.contains("kubernetes.io/pvc-protection")) {
-      finding = inUse(self, ClaimChecks.users(object, facts).filter(pod -> !pod.spec().nodeName().isEmpty())
+      finding = inUse(self, facts.users(object).stream().filter(pod -> !pod.spec().nodeName().isEmpty())
           .sorted(Comparator.comparing(PodPhases::isEnded)).map(pod -> Ref.of(Pod.TYPE, pod)).toList());
     } else if (self.is(PersistentVolume.TYPE) && finalizers.contains("kubernetes.io/pv-protection")) {
       var claim = PersistentVolumes.claim(PersistentVolume.of(object.json()));
@@ -112,7 +122,7 @@ final class DeletionChecks {
     var failure = message(namespace, "NamespaceDeletionDiscoveryFailure")
         .or(() -> message(namespace, "NamespaceDeletionContentFailure"));
     if (failure.isPresent()) {
-      return Finding.warning(CODE, self, Reported.sentence("The deletion cannot finish", failure.get()),
+      return Finding.warning(CODE, self, Phrases.quoting("The deletion cannot finish", failure.get()),
           "Repair or delete the APIService or webhook that fails.").pendingUntil(due);
     }
     var content = message(namespace, "NamespaceContentRemaining").map(DeletionChecks::details);
@@ -126,7 +136,7 @@ final class DeletionChecks {
     var own = Stream.concat(namespace.metadata().finalizers().stream(), namespace.spec().finalizers().texts().stream())
         .filter(name -> !name.equals("kubernetes")).toList();
     return content.isEmpty() && !own.isEmpty() ? waiting(self, own).pendingUntil(due)
-        : Finding.warning(CODE, self, Reported.sentence("The deletion waits for its objects", content.orElse("")),
+        : Finding.warning(CODE, self, Phrases.quoting("The deletion waits for its objects", content.orElse("")),
                 "Check why they remain; a pod does while its node is down.")
             .pendingUntil(deleted(namespace).plus(CONTENT_GRACE));
   }

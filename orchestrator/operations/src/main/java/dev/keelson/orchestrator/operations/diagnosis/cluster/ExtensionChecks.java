@@ -3,9 +3,11 @@ package dev.keelson.orchestrator.operations.diagnosis.cluster;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceChecks;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.admissionregistration.v1.FailurePolicyType;
@@ -13,20 +15,25 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookCo
 import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingWebhookConfiguration;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceType;
 import dev.keelson.orchestrator.view.AnyCondition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Admission webhooks and aggregated APIs that the API server cannot call. The checks themselves call nothing. */
 final class ExtensionChecks {
   /** An extension is usually registered together with the Deployment that serves it. */
   private static final Duration START_GRACE = Duration.ofMinutes(1);
+  /** Without a further call, nothing tells whether the webhook was repaired. */
+  private static final Duration FAILURE_SHOWN = Duration.ofMinutes(10);
   private static final int HTTPS = 443;
 
   private record Webhook(String name, WebhookClientConfig client, FailurePolicyType policy) {}
@@ -53,7 +60,7 @@ final class ExtensionChecks {
   private static Stream<Finding> webhook(Ref self, Instant created, Webhook webhook, Facts facts) {
     var certificate = CertificateChecks.ofBundle(self, webhook.client().caBundle(), facts.now()).stream();
     if (!webhook.client().hasService()) {
-      return certificate;
+      return Stream.concat(failedCall(self, webhook, facts, () -> Instant.MIN).stream(), certificate);
     }
     var wanted = webhook.client().service();
     var service = Ref.of(Service.TYPE, wanted.namespace(), wanted.name());
@@ -64,7 +71,29 @@ final class ExtensionChecks {
             .flatMap(found -> obstacle(found, wanted.port().orElse(HTTPS), facts).map(obstacle ->
                 unavailable(self, webhook, service, obstacle).suspecting(ServiceChecks.deployments(found, facts))
                     .pendingUntil(created.plus(START_GRACE))));
-    return Stream.concat(failure.stream(), certificate).map(finding -> finding.relatedTo(service));
+    var cause = failure.or(() -> failedCall(self, webhook, facts, () -> lastReady(service, facts))
+        .map(finding -> finding.suspecting(service)));
+    return Stream.concat(cause.stream(), certificate).map(finding -> finding.relatedTo(service));
+  }
+
+  /** @param started when the webhook's server last started, which may have repaired it */
+  private static Optional<Finding> failedCall(Ref self, Webhook webhook, Facts facts, Supplier<Instant> started) {
+    return facts.outage(self, webhook.name())
+        .filter(outage -> facts.now().isBefore(outage.last().plus(FAILURE_SHOWN))
+            && outage.last().isAfter(started.get()))
+        .map(outage -> failing(self, webhook,
+            Phrases.quoting("; its last call failed", Phrases.after("failed to call webhook: ", outage.error())),
+            "Repair the webhook's server, correct its address or caBundle, or delete this configuration.")
+            .since(outage.first()));
+  }
+
+  /** Conditions have whole seconds, and the endpoints follow a moment later. */
+  private static Instant lastReady(Ref service, Facts facts) {
+    return facts.find(Service.TYPE, service.namespace(), service.name())
+        .map(found -> LabelSelector.ofLabels(found.spec().selector())).filter(selector -> !selector.isEverything())
+        .flatMap(selector -> facts.select(Pod.TYPE, service.namespace(), selector)).orElse(List.of()).stream()
+        .flatMap(pod -> pod.status().condition("Ready").stream()).filter(AnyCondition::isTrue)
+        .map(ready -> Reported.since(ready).plusSeconds(2)).max(Comparator.naturalOrder()).orElse(Instant.MIN);
   }
 
   private static Optional<String> obstacle(Service service, int port, Facts facts) {
@@ -79,20 +108,24 @@ final class ExtensionChecks {
 
   /** The webhooks of one Service fail together, and give one finding for each policy. */
   private static Finding unavailable(Ref self, Webhook webhook, Ref service, String obstacle) {
-    var start = "The webhook " + webhook.name();
     var why = ", because its Service " + service.namespace() + "/" + service.name() + " " + obstacle + ".";
     var remedy = "Repair the webhook's Service and pods, or delete this configuration if the webhook was uninstalled.";
+    return failing(self, webhook, why, remedy).suspecting(service);
+  }
+
+  private static Finding failing(Ref self, Webhook webhook, String why, String remedy) {
+    var start = "The webhook " + webhook.name();
     var finding = webhook.policy() == FailurePolicyType.IGNORE
         ? Finding.warning("WebhookUnavailable", self, start + " is skipped" + why, remedy)
         : Finding.error("WebhookUnavailable", self, start + " fails every request that it matches" + why, remedy);
-    return finding.variant(webhook.policy() + why).suspecting(service);
+    return finding.variant(webhook.policy() + why);
   }
 
   private static List<Finding> aggregated(APIService api, Facts facts) {
     var self = Ref.of(APIService.TYPE, api);
     var service = Ref.of(Service.TYPE, api.spec().service().namespace(), api.spec().service().name());
     var failure = api.status().condition("Available").filter(AnyCondition::isFalse).map(condition ->
-        Finding.error("APIServiceUnavailable", self, Reported.sentence("The API is unavailable", condition.message()),
+        Finding.error("APIServiceUnavailable", self, Phrases.quoting("The API is unavailable", condition.message()),
                 "Repair its Service and pods, or delete the APIService; until then, namespaces cannot be deleted.")
             .suspecting(service).suspecting(facts.find(Service.TYPE, service.namespace(), service.name())
                 .map(found -> ServiceChecks.deployments(found, facts)).orElse(List.of()))

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.status.VolumeFindings;
 import dev.keelson.orchestrator.operations.volume.Catalog;
@@ -71,7 +72,7 @@ final class LocalVolumeChecks {
         .flatMap(name -> facts.find(PersistentVolumeClaim.TYPE, name.group(1), name.group(2)).stream())
         .filter(claim -> lacksBackupAfter(failed, claim, facts))
         .map(claim -> Finding.warning("VolumeBackupFailed", Ref.of(PersistentVolumeClaim.TYPE, claim),
-                Reported.sentence("The last backup lacks this volume", lacking.group(2)),
+                Phrases.quoting("The last backup lacks this volume", lacking.group(2)),
                 "Check the volume's node and the backup target; \"keelson volumes\" shows the last good backup.")
             .since(failed).withoutSuspects()).toList();
   }

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -45,13 +46,13 @@ final class NodeChecks {
     var remedy = "Check the machine, its network and its agent; if it is gone for good, run \"keelson remove "
         + node.name() + "\".";
     if (FencedNodes.isFenced(node)) {
-      return Finding.error("NodeFenced", self, Reported.sentence("The node is fenced, and its pods that request"
+      return Finding.error("NodeFenced", self, Phrases.quoting("The node is fenced, and its pods that request"
           + " fencing were stopped, because its lease was not renewed", evidence), remedy);
     }
     if (Machines.isLost(node)) {
-      return Finding.error("NodeLost", self, Reported.sentence("The machine is lost", evidence), remedy);
+      return Finding.error("NodeLost", self, Phrases.quoting("The machine is lost", evidence), remedy);
     }
-    return Finding.error("NodeNotReady", self, Reported.sentence("The node is not ready", evidence),
+    return Finding.error("NodeNotReady", self, Phrases.quoting("The node is not ready", evidence),
             ready.isFalse() ? "Read the log of the node's agent, and check its container runtime." : remedy)
         .pendingUntil(References.created(node).plus(JOIN_GRACE));
   }

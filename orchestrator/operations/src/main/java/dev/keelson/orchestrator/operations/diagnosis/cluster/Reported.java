@@ -11,12 +11,6 @@ import java.util.Optional;
 final class Reported {
   private Reported() {}
 
-  /** One sentence that ends with the controller's message, if there is one. */
-  static String sentence(String start, String message) {
-    var text = message.isBlank() ? start : start + ": " + message.strip();
-    return text.endsWith(".") ? text : text + ".";
-  }
-
   static Instant since(AnyCondition condition) {
     return condition.lastTransitionTime().orElse(Instant.EPOCH);
   }

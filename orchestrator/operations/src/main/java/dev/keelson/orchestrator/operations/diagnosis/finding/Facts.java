@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.diagnosis.finding;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -12,8 +13,10 @@ import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.batch.v1.CronJob;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.types.core.v1.Event;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ public final class Facts {
   private final Instant now;
   private final Map<Source.Attempt, Boolean> decisions = new HashMap<>();
   private final Map<Source.Attempt, EntryIndex> lists = new HashMap<>();
+  private final Map<String, Map<String, List<Entry>>> podsByNamespaceAndClaim = new HashMap<>();
   private final Set<String> unchecked = new TreeSet<>();
 
   public Facts(Source source, Instant now) {
@@ -82,6 +86,27 @@ public final class Facts {
         .map(index -> views(Event.TYPE, index.involving(object.uid()))).orElse(List.of());
   }
 
+  /** The pods that name a claim, including those that have ended. None if the user may not list pods. */
+  public List<Pod> users(ApiObject claim) {
+    return views(Pod.TYPE, podsByNamespaceAndClaim.computeIfAbsent(claim.namespace(), this::podsByClaim)
+        .getOrDefault(claim.name(), List.of()));
+  }
+
+  private Map<String, List<Entry>> podsByClaim(String namespace) {
+    var pods = new HashMap<String, List<Entry>>();
+    for (var entry : entries(Pod.TYPE, namespace)) {
+      var pod = view(Pod.TYPE, entry);
+      pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream()).distinct()
+          .forEach(claim -> pods.computeIfAbsent(claim, _ -> new ArrayList<>()).add(entry));
+    }
+    return pods;
+  }
+
+  /** The failed calls of a webhook, whose configuration the check must have read. */
+  public Optional<Outage> outage(Ref configuration, String webhook) {
+    return source.outage(configuration, webhook);
+  }
+
   /** The highest built-in controller of an object that exists and that the user may read, or else the object. */
   public Ref topOwner(ObjectType<?> type, ApiObject object) {
     return owners(type, object).getLast();
@@ -96,14 +121,14 @@ public final class Facts {
 
   private void addWithOwners(ObjectType<?> type, ApiObject object, List<Ref> chain) {
     chain.add(Ref.of(type, object));
-    for (var owner : object.metadata().ownerReferences()) {
+    object.controller().filter(_ -> chain.size() <= OWNERS_MAX).ifPresent(owner -> {
       for (var kind : CONTROLLERS) {
-        if (owner.controller().orElse(false) && owner.kind().equals(kind.kind()) && chain.size() <= OWNERS_MAX) {
+        if (owner.kind().equals(kind.kind())) {
           find(kind, object.namespace(), owner.name()).filter(found -> found.uid().equals(owner.uid()))
               .ifPresent(found -> addWithOwners(kind, found, chain));
         }
       }
-    }
+    });
   }
 
   /** Unlike a refused read, this does not mark the resource as unchecked. */

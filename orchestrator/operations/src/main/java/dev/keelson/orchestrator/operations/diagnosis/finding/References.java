@@ -3,10 +3,11 @@ package dev.keelson.orchestrator.operations.diagnosis.finding;
 import dev.keelson.base.Spelling;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What the findings about a reference to a missing object have in common. */
+/** Helps checks with references to other objects, which may be missing. */
 public final class References {
   /** The objects of one manifest are created one after the other, in any order. */
   public static final Duration GRACE = Duration.ofSeconds(10);
@@ -27,5 +28,14 @@ public final class References {
     return !facts.mayList(type, missing.namespace()) ? "" : facts.labels(type, missing.namespace())
         .flatMap(all -> Spelling.nearest(missing.name(), all.keySet()))
         .map(name -> " (did you mean " + name + "?)").orElse("");
+  }
+
+  /** Absent, with an empty kind and name, if the object has none. */
+  public static OwnerReference controller(ApiObject object) {
+    return object.controller().orElse(OwnerReference.ABSENT);
+  }
+
+  public static boolean isControlledBy(ObjectType<?> type, ApiObject object) {
+    return controller(object).kind().equals(type.kind());
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.diagnosis.finding;
 
+import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
@@ -14,6 +15,9 @@ public interface Source {
   List<Entry> entries(ObjectType<?> type, String namespace);
 
   Optional<Entry> entry(ObjectType<?> type, String namespace, String name);
+
+  /** Empty unless this server's last call of the webhook has failed. */
+  Optional<Outage> outage(Ref configuration, String webhook);
 
   /** A get or, if the name is empty, a list. */
   record Attempt(ObjectType<?> type, String namespace, String name) {}

@@ -36,7 +36,7 @@ public final class Survey {
   /**
    * For one object, its whole namespace is examined, because the cause is often in another object.
    *
-   * @param extra further checks of the scope's object
+   * @param extra for the scope's object, and for the kinds without checks of their own, if the user may list them
    * @param isLate when it turns true, the rest is reported as not checked
    */
   public Diagnosis run(Facts facts, Scope scope, List<Check<?>> extra, BooleanSupplier isLate) {
@@ -53,14 +53,20 @@ public final class Survey {
     if (!scope.namespace().isEmpty() || scope.object().isEmpty()) {
       checks.keySet().stream().filter(facts::isNamespaced).forEach(type -> pass.examineAll(type, scope.namespace()));
     }
+    if (scope.object().isEmpty()) {
+      extra.stream().filter(check -> checks.keySet().stream().noneMatch(Ref.of(check.type(), "", "")::is))
+          .filter(check -> scope.namespace().isEmpty() || facts.isNamespaced(check.type()))
+          .filter(check -> facts.mayList(check.type(), scope.namespace()))
+          .forEach(check -> pass.examineAll(check.type(), scope.namespace(), List.of(check)));
+    }
     return pass.findings.conclude(scope, facts.unchecked(), List.copyOf(pass.failed));
   }
 
-  private List<Check<?>> concerning(ObjectType<?> type, Entry entry) {
+  private List<Check<?>> concerning(ObjectType<?> type, Entry entry, List<Check<?>> ofType) {
     var known = concerned.get(entry);
     if (known == null) { // Not computeIfAbsent, which would parse under the lock.
       var object = Facts.view(type, entry);
-      var found = checks.getOrDefault(type, List.of()).stream().filter(check -> concerns(check, object)).toList();
+      var found = ofType.stream().filter(check -> concerns(check, object)).toList();
       known = found.isEmpty() ? List.of() : found;
       concerned.put(entry, known);
     }
@@ -93,15 +99,19 @@ public final class Survey {
     }
 
     void examineAll(ObjectType<?> type, String namespace) {
+      examineAll(type, namespace, checks.getOrDefault(type, List.of()));
+    }
+
+    void examineAll(ObjectType<?> type, String namespace, List<Check<?>> ofType) {
       if (hasTime()) {
         guarded(() -> "The " + type.plural(), () -> facts.entries(type, namespace).stream().takeWhile(_ -> hasTime())
-            .forEach(entry -> examineEntry(type, entry)));
+            .forEach(entry -> examineEntry(type, entry, ofType)));
       }
     }
 
-    private void examineEntry(ObjectType<?> type, Entry entry) {
+    private void examineEntry(ObjectType<?> type, Entry entry, List<Check<?>> ofType) {
       Supplier<String> subject = () -> type.kind() + " " + entry.name();
-      guarded(subject, () -> concerning(type, entry)
+      guarded(subject, () -> concerning(type, entry, ofType)
           .forEach(check -> guarded(subject, () -> examine(check, Facts.view(type, entry)))));
     }
 

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.time.Duration;
@@ -35,7 +36,7 @@ final class Crashes {
   }
 
   private static boolean isDuringLastRun(Event event, ExaminedContainer container) {
-    return Metadata.lastSeen(event).isAfter(container.exitedAt().minus(container.lastRun()));
+    return Moments.lastSeen(event).isAfter(container.exitedAt().minus(container.lastRun()));
   }
 
   static boolean isShortLived(ExaminedContainer container) {

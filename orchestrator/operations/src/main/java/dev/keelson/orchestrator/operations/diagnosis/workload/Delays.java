@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
@@ -19,7 +20,7 @@ final class Delays {
 
   /** The last step of the pod's setup that its node has reported. */
   static Event lastStep(ExaminedPod pod) {
-    return Metadata.latest(pod.events("FailedMount", "FailedMapVolume", "FailedAttachVolume", "SuccessfulAttachVolume",
+    return Moments.latest(pod.events("FailedMount", "FailedMapVolume", "FailedAttachVolume", "SuccessfulAttachVolume",
         "FailedCreatePodSandBox", "FailedCreatePodContainer", "NetworkNotReady", "FailedAllocateDevices",
         "FailedPrepareDynamicResources", "Pulling", "Pulled")).orElse(Event.ABSENT);
   }
@@ -50,11 +51,11 @@ final class Delays {
       case "Pulling" -> pod.warning("ImagePulling",
               node + " is still pulling the image " + Phrases.after("Pulling image ", message) + ".",
               "If this lasts, check the node's connection to the registry.")
-          .pendingUntil(Metadata.lastSeen(step).plus(Grace.PULL));
+          .pendingUntil(Moments.lastSeen(step).plus(Grace.PULL));
       case "", "Pulled", "SuccessfulAttachVolume" -> pod.error("PodNotStarted",
               node + (pod.containers().isEmpty() ? " has not reported on the pod." : " has not started the pod."),
               "If this lasts, read the pod's events, and check that the node exists and is ready.")
-          .pendingUntil(step.firstTimestamp().orElse(Metadata.lastTransition(pod.pod())).plus(Grace.UNEXPLAINED));
+          .pendingUntil(step.firstTimestamp().orElse(Moments.lastTransition(pod.pod())).plus(Grace.UNEXPLAINED));
       default -> pod.error("PodSetupFailed", Phrases.quoting(node + " cannot set up the pod", message),
               "Check the node's conditions, container runtime, pod network and device drivers.")
           .relatedTo(node).pendingUntil(since.plus(Grace.RETRY));
@@ -70,6 +71,6 @@ final class Delays {
         .orElseGet(() -> pod.error("PodNotReady",
             Phrases.quoting("The pod is not ready", status.condition("Ready").map(PodCondition::message).orElse("")),
             "Read the pod's events, and check that " + pod.node() + " is ready."))
-        .pendingUntil(Metadata.lastTransition(pod.pod()).plus(Grace.UNEXPLAINED));
+        .pendingUntil(Moments.lastTransition(pod.pod()).plus(Grace.UNEXPLAINED));
   }
 }

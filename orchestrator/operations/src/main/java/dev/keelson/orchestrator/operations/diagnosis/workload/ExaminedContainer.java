@@ -56,7 +56,7 @@ record ExaminedContainer(ExaminedPod in, Container spec, ContainerStatus status)
   }
 
   Optional<Event> latestEvent(String reason, String text) {
-    return Metadata.latest(in.events(reason).filter(event -> event.message().contains(text)
+    return Moments.latest(in.events(reason).filter(event -> event.message().contains(text)
         && event.involvedObject().fieldPath().endsWith("{" + spec.name() + "}")));
   }
 

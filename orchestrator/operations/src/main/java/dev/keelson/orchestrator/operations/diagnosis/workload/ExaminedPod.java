@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.Containers;
@@ -70,9 +71,9 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
 
   /** Ends a remedy that changes the pod's spec. */
   String where() {
-    var controller = Metadata.controller(pod);
+    var controller = References.controller(pod);
     if (owner.is(Pod.TYPE) && controller.isPresent()) {
-      return Metadata.isControlledBy(Node.TYPE, pod) ? "in the pod's manifest on " + controller.name()
+      return References.isControlledBy(Node.TYPE, pod) ? "in the pod's manifest on " + controller.name()
           : "in " + controller.kind() + " " + controller.name();
     }
     // These do not replace a broken pod when their template changes.

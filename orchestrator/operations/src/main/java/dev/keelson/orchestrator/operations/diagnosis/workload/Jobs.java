@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -102,7 +103,7 @@ final class Jobs {
       return Optional.empty();
     }
     return lastFailedPod(job, facts)
-        .filter(pod -> facts.now().isBefore(Metadata.lastTransition(pod).plus(NEXT_ATTEMPT)))
+        .filter(pod -> facts.now().isBefore(Moments.lastTransition(pod).plus(NEXT_ATTEMPT)))
         .map(pod -> PodCauses.failure(new ExaminedPod(pod, owner, facts)))
         .map(cause -> Finding.warning("JobRetrying", owner,
                 continued("The Job is retrying after " + failures + " failures", cause), cause.remedy())
@@ -114,7 +115,7 @@ final class Jobs {
     if (status.active() > 0) {
       return Optional.empty();
     }
-    var last = Stream.concat(status.startTime().stream(), pods(job, facts).map(Metadata::lastTransition))
+    var last = Stream.concat(status.startTime().stream(), pods(job, facts).map(Moments::lastTransition))
         .max(Comparator.naturalOrder()).orElseGet(() -> References.created(job));
     return Optional.of(Finding.error("PodsMissing", owner, "Job " + job.name() + " is not finished, but runs no pods.",
             "Read its events, and check that its controller is running.")

@@ -34,7 +34,7 @@ final class Onset {
     var container = exited.get();
     boolean edited = pod.metadata().generation() > 1;
     int earlierExits = edited || !Crashes.isShortLived(container) ? 0 : container.status().restartCount();
-    var first = container.latestEvent("BackOff", "restarting").map(Metadata::firstSeen)
+    var first = container.latestEvent("BackOff", "restarting").map(Moments::firstSeen)
         .orElseGet(() -> container.exitedAt().minus(BACK_OFF_MAX.multipliedBy(earlierExits)));
     return Optional.of(first).filter(time -> edited || time.isAfter(started.plus(BACK_OFF_MAX)));
   }
@@ -49,7 +49,7 @@ final class Onset {
     return facts.find(Deployment.TYPE, owner.namespace(), owner.name())
         .flatMap(deployment -> deployment.status().condition("Progressing"))
         .filter(progress -> !progress.reason().equals("NewReplicaSetAvailable"))
-        .flatMap(_ -> facts.find(ReplicaSet.TYPE, owner.namespace(), Metadata.controller(examined.pod()).name()))
+        .flatMap(_ -> facts.find(ReplicaSet.TYPE, owner.namespace(), References.controller(examined.pod()).name()))
         .filter(set -> set.status().readyReplicas() == 0 && set.annotation(REUSED).isEmpty()).map(References::created);
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -81,7 +82,7 @@ public final class PodCauses {
   private static boolean hasReadyTwin(ExaminedPod examined) {
     var pod = examined.pod();
     return examined.owner().is(Deployment.TYPE)
-        && examined.facts().find(ReplicaSet.TYPE, pod.namespace(), Metadata.controller(pod).name())
+        && examined.facts().find(ReplicaSet.TYPE, pod.namespace(), References.controller(pod).name())
             .filter(set -> set.status().readyReplicas() > 0).isPresent();
   }
 

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.batch.v1.Job;
@@ -43,7 +44,7 @@ final class PodCheck {
   }
 
   private static boolean hasWorkload(Pod pod) {
-    return WORKLOADS.contains(Metadata.controller(pod).kind());
+    return WORKLOADS.contains(References.controller(pod).kind());
   }
 
   /** The needs of a workload's running pods are checked once, in its template. */
@@ -68,8 +69,8 @@ final class PodCheck {
     var status = pod.status();
     boolean refused = status.reason().equals("Evicted")
         || (status.message().startsWith("Pod was rejected") && !status.reason().equals("NodeShutdown"));
-    if (!refused || Metadata.isControlledBy(Job.TYPE, pod)
-        || facts.now().isAfter(Metadata.lastTransition(pod).plus(Grace.AFTERMATH))) {
+    if (!refused || References.isControlledBy(Job.TYPE, pod)
+        || facts.now().isAfter(Moments.lastTransition(pod).plus(Grace.AFTERMATH))) {
       return List.of();
     }
     var examined = ExaminedPod.of(pod, facts);

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhookConfiguration;
@@ -35,7 +36,7 @@ record RefusedCreation(String message, Instant since) {
     var failures = facts.events(workload).reversed().stream()
         .takeWhile(event -> !event.reason().equals("SuccessfulCreate"))
         .filter(event -> event.reason().equals("FailedCreate")).toList();
-    return failures.stream().map(Metadata::firstSeen).min(Comparator.naturalOrder())
+    return failures.stream().map(Moments::firstSeen).min(Comparator.naturalOrder())
         .map(first -> new RefusedCreation(failures.getFirst().message(), first));
   }
 

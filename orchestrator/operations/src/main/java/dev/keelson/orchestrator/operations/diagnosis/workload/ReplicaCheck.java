@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -104,10 +105,10 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
   private Instant lastActivity(List<Pod> pods) {
     return Stream.of(
             pods.stream().filter(pod -> !PodPhases.isEnded(pod))
-                .map(pod -> pod.metadata().deletionTimestamp().orElseGet(() -> Metadata.lastTransition(pod))),
+                .map(pod -> pod.metadata().deletionTimestamp().orElseGet(() -> Moments.lastTransition(pod))),
             workload.conditions().stream().flatMap(condition -> condition.lastTransitionTime().stream()),
             facts.events(workload.object()).stream().filter(event -> event.type().equals("Normal"))
-                .map(Metadata::lastSeen))
+                .map(Moments::lastSeen))
         .flatMap(times -> times).max(Comparator.naturalOrder()).orElseGet(() -> References.created(workload.object()));
   }
 

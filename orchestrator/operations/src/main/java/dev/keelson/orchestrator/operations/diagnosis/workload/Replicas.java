@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
@@ -54,7 +55,7 @@ record Replicas(ApiObject object, PodSpec template, LabelSelector selector, Coun
   static Replicas of(ReplicaSet set) {
     var spec = set.spec();
     var status = set.status();
-    int desired = Metadata.isControlledBy(Deployment.TYPE, set) ? 0 : spec.replicas().orElse(1);
+    int desired = References.isControlledBy(Deployment.TYPE, set) ? 0 : spec.replicas().orElse(1);
     return new Replicas(set, spec.template().spec(), LabelSelector.of(spec.selector()),
         new Counts(desired, status.replicas(), status.readyReplicas()), status.conditions(),
         status.observedGeneration(), spec.minReadySeconds());

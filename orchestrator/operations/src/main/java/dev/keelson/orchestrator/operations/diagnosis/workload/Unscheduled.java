@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
+import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.scheduler.explain.Amount;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;

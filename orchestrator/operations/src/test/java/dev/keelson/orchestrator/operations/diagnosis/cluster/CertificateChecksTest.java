@@ -35,6 +35,16 @@ final class CertificateChecksTest {
       zkEybA+SjMATgR9XqREC0oEycvZUOm9qxanE9hILISKPdXxhAA==
       -----END CERTIFICATE-----
       """;
+  /** Valid from 2027-01-02 to 2027-01-07. */
+  private static final String BRIEF = """
+      -----BEGIN CERTIFICATE-----
+      MIHiMIGVAhQNyG5/gDEzT1U7sFSKUTc3j29E3jAFBgMrZXAwFDESMBAGA1UEAwwJ
+      c2hvcC50ZXN0MB4XDTI3MDEwMjE2MjExNFoXDTI3MDEwNzE2MjExNFowFDESMBAG
+      A1UEAwwJc2hvcC50ZXN0MCowBQYDK2VwAyEAC6vXbVWzH38IMrKkCtBAoK2rtyRL
+      pC5jQiB4f9Zh/lwwBQYDK2VwA0EAonSZURvxe4JwR4ob44Af6Qp8HHcpGlgV7rMq
+      JgUcIgYfAFovklSmFsWoxgzLfHMpI3Aa/dBvZypoaDNh6neJAg==
+      -----END CERTIFICATE-----
+      """;
 
   private final FindingTable table = new FindingTable(ClusterChecks.all());
 
@@ -43,7 +53,11 @@ final class CertificateChecksTest {
   }
 
   private static TestFacts secret(String pem, String day) {
-    return TestFacts.of(object("Secret", "tls", "type: kubernetes.io/tls, data: {tls.crt: " + base64(pem) + "}"))
+    return secret("tls", pem, day);
+  }
+
+  private static TestFacts secret(String name, String pem, String day) {
+    return TestFacts.of(object("Secret", name, "type: kubernetes.io/tls, data: {tls.crt: " + base64(pem) + "}"))
         .at(Instant.parse(day + "T00:00:00Z"));
   }
 
@@ -58,6 +72,8 @@ final class CertificateChecksTest {
         table.none("its issuer may still renew it", secret(SHORT, "2020-03-05")),
         table.gives("WARNING CertificateExpiring .* expires at 2020-03-31", secret(SHORT, "2020-03-20")),
         table.gives("ERROR CertificateExpired .* CN=shop.test", secret(SHORT + LONG, "2020-04-01")),
+        table.gives("CertificateExpiring .* 2027-01-07", secret(BRIEF, "2027-01-03")),
+        table.none("its owner renews it", secret("tls, ownerReferences: [{name: issuer}]", BRIEF, "2027-01-03")),
         table.none("more than 30 days are left", secret(LONG, "2029-11-01")),
         table.gives("CertificateExpiring", secret(LONG, "2029-12-01")),
         table.gives("CertificateInvalid", secret("text", "2020-01-01")),

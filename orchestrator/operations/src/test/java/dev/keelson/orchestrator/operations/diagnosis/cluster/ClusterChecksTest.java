@@ -160,6 +160,10 @@ final class ClusterChecksTest {
         "webhooks: [{name: a.test, failurePolicy: Fail, rules: [{}], clientConfig: " + reference + "}]");
     var service = object("Service", "hook", "spec: {ports: [{port: 443}]}");
     var slice = object("EndpointSlice", "hook-1, labels: {kubernetes.io/service-name: hook}", "endpoints: [{}]");
+    var remote = webhook.replace(reference, "{url: 'https://a.test'}");
+    var restarted = object("Pod", "hook, labels: {app: hook}",
+        status(condition("Ready", "True", "", "").replace("11:00", "11:59")));
+    var selecting = service.replace("ports", "selector: {app: hook}, ports");
     var api = global("APIService", "v1.a.test",
         "spec: " + reference + ", " + status(condition("Available", "False", "", "no addresses")));
     return List.of(
@@ -168,6 +172,12 @@ final class ClusterChecksTest {
         table.gives("WARNING .* is skipped", webhook.replace("Validating", "Mutating").replace("Fail", "Ignore")),
         table.gives("has no port 443", webhook, service.replace("443", "80"), slice),
         table.gives("has no ready endpoint", webhook, service),
+        table.none("a URL that responds", remote),
+        table.gives("ERROR WebhookUnavailable .* call failed: refused", TestFacts.of(remote).failedCall(5, "refused")),
+        table.none("an old failure", TestFacts.of(remote).failedCall(700, "refused")),
+        table.gives("call failed: x509", TestFacts.of(webhook, selecting, slice, restarted).failedCall(5, "x509")),
+        table.none("restarted since", TestFacts.of(webhook, selecting, slice, restarted).failedCall(90, "x509")),
+        table.gives("shop/hook does not exist", TestFacts.of(webhook).failedCall(5, "not found")),
         table.pending("starting", 30, webhook, service),
         table.none("Services are forbidden", TestFacts.of(webhook).forbid(Service.TYPE)),
         table.gives("APIServiceUnavailable .* no addresses", api));

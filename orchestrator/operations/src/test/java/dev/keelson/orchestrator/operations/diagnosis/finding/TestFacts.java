@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.finding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.fixture.Yaml;
@@ -28,6 +29,7 @@ public final class TestFacts implements Source {
       new EntryDecoder(object -> Map.of("involvedObject.uid", Event.of(object).involvedObject().uid()));
   private final Map<String, Entry> objects = new TreeMap<>();
   private final Set<ObjectType<?>> forbidden = new HashSet<>();
+  private Optional<Outage> outage = Optional.empty();
   private Instant now = NOW;
   private long revision;
 
@@ -49,6 +51,12 @@ public final class TestFacts implements Source {
 
   public TestFacts forbid(ObjectType<?>... types) {
     forbidden.addAll(List.of(types));
+    return this;
+  }
+
+  /** The last call of each webhook has failed. */
+  public TestFacts failedCall(int secondsAgo, String error) {
+    outage = Optional.of(new Outage(NOW.minusSeconds(secondsAgo), NOW.minusSeconds(secondsAgo), error));
     return this;
   }
 
@@ -99,5 +107,10 @@ public final class TestFacts implements Source {
   @Override
   public Optional<Entry> entry(ObjectType<?> type, String namespace, String name) {
     return Optional.ofNullable(objects.get(type.kind() + "/" + namespace + "/" + name));
+  }
+
+  @Override
+  public Optional<Outage> outage(Ref configuration, String webhook) {
+    return outage;
   }
 }

@@ -1,28 +1,27 @@
-package dev.keelson.orchestrator.operations.diagnosis.workload;
+package dev.keelson.orchestrator.operations.diagnosis.finding;
 
-import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Parts of causes and remedies. */
-final class Phrases {
+public final class Phrases {
   private Phrases() {}
 
   /** Ends a sentence with another component's message, which may be empty. */
-  static String quoting(String start, String message) {
+  public static String quoting(String start, String message) {
     var text = message.replace("(combined from similar events): ", "")
         .replaceAll("rpc error: code = \\w+ desc = ", "").replaceAll("\\s+", " ").strip().replaceFirst("[.:]$", "");
     return start + (text.isEmpty() ? "" : ": " + text) + ".";
   }
 
   /** What follows the first occurrence of a marker, or else the whole text. */
-  static String after(String marker, String text) {
+  public static String after(String marker, String text) {
     int at = text.indexOf(marker);
     return at < 0 ? text : text.substring(at + marker.length());
   }
 
   /** Where the spec of an owner's pods is changed. That of a pod or a Job is mostly immutable. */
-  static String where(Ref owner) {
+  public static String where(Ref owner) {
     if (owner.is(Pod.TYPE)) {
       return "by editing and replacing the pod";
     }
