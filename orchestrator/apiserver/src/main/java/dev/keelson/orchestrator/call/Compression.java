@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.call;
 
+import dev.keelson.console.RequestCheck;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import java.io.ByteArrayOutputStream;
@@ -16,11 +17,16 @@ final class Compression {
 
   /** @param headers take what a compressed body needs */
   static byte[] apply(HttpCall call, byte[] body, List<Header> headers) {
-    if (body.length <= Limits.PLAIN_BYTES_MAX || !isWanted(call)) {
+    if (!isLong(call, body) || !isWanted(call)) {
       return body;
     }
     announce(headers);
     return gzip(body);
+  }
+
+  private static boolean isLong(HttpCall call, byte[] body) {
+    return body.length > Limits.PLAIN_BYTES_MAX
+        || (body.length > Limits.CONSOLE_PLAIN_BYTES_MAX && call.header(RequestCheck.HEADER).isPresent());
   }
 
   static void announce(List<Header> headers) {
