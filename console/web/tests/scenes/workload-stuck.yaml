@@ -1,7 +1,7 @@
 finding:
   code: RolloutStuck
   object: Deployment/web
-  cause: 'The rollout is stuck'
+  cause: 'The rollout is stuck .* no new pod became available within 5 s'
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -17,6 +17,8 @@ interface Props {
 
 const LOOKS = {summary: 'See details', logs: 'See logs', yaml: 'See YAML', why: 'See why'};
 const RELATED_MAX = 3;
+/** A deletion that is under way cannot be undone. */
+const UNSTOPPABLE = ['StuckDeleting', 'PodStuckTerminating'];
 
 export function FindingRows({findings, ...props}: Props & {findings: Finding[]}): JSX.Element {
   return <>{findings.map(finding => {
@@ -47,7 +49,7 @@ function FindingRow({finding, namespace, subject, onUndo}: Props & {finding: Fin
           <Link to={change} namespace={object.namespace} version={change} /> {describe(change).verb} by{' '}
           <Author change={change} />, <When change={change} />
         </span>
-        <UndoButton change={change} onUndo={onUndo} />
+        {!UNSTOPPABLE.includes(code) && <UndoButton change={change} onUndo={onUndo} />}
       </dd></>}
     </dl>
   </ProblemRow>;

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 /** Formats a diagnosis for a terminal. Findings quote users' texts, so control characters are escaped. */
 final class WhyText {
   private static final int RELATED_MAX = 3;
+  /** A deletion that is under way cannot be undone. */
+  private static final List<String> UNSTOPPABLE = List.of("StuckDeleting", "PodStuckTerminating");
 
   private final StringBuilder text = new StringBuilder();
   private final List<String> clusterFlags;
@@ -51,6 +53,9 @@ final class WhyText {
     }
     if (finding.has("change")) {
       change(finding.path("change"));
+      if (!UNSTOPPABLE.contains(finding.path("code").asText())) {
+        undo(finding.path("change"));
+      }
     }
     line("");
   }
@@ -63,10 +68,13 @@ final class WhyText {
     };
     field("Last change", change.path("user").asText() + " " + verb + " " + name(change) + " at "
         + change.path("time").asText());
+  }
+
+  private void undo(JsonNode change) {
     var group = change.path("group").asText();
     // Custom resources, whose groups have a dot, may share their kind with others.
     var kind = change.path("kind").asText().toLowerCase(Locale.ROOT) + (group.contains(".") ? "." + group : "");
-    field(verb.equals("created") ? "Undo (delete)" : "Undo",
+    field(change.path("operation").asText().equals("create") ? "Undo (delete)" : "Undo",
         command("keelson history", kind + "/" + change.path("name").asText(), change)
             + " --undo --revision=" + change.path("revision").asLong());
   }

@@ -85,6 +85,19 @@ final class WhyReportTest {
   }
 
   @Test
+  void no_undo_is_offered_for_a_deletion_that_is_under_way() {
+    pages.put(WEB, """
+        {'findings': [{'code': 'StuckDeleting', 'severity': 'warning', 'object': {'kind': 'Deployment', 'name': 'web'},
+          'change': {'kind': 'Deployment', 'name': 'web', 'deletionRequested': true, 'user': 'bob', 'time': 'T'}}]}""");
+    assertEquals("""
+        WARNING Deployment web (StuckDeleting)
+          Last change:   bob requested the deletion of Deployment web at T
+
+        Found 1 problem for Deployment web in shop.
+        3""", why("deploy", "web"));
+  }
+
+  @Test
   void all_is_not_well_beside_a_degraded_store_or_a_node_that_is_not_ready() {
     assertEquals("Found no problems for namespace shop.\n0", why());
     pages.put(STATUS, "{'problems': ['Member b is unreachable.']}");

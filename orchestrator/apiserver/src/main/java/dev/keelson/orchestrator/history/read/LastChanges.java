@@ -44,7 +44,16 @@ public final class LastChanges {
    * @param suspects the objects whose change may have caused it; they need not exist
    * @param began empty if that is not known; then the newest change counts
    */
-  public record Problem(List<ObjectName> suspects, Optional<Instant> began) {}
+  public record Problem(List<ObjectName> suspects, Optional<Instant> began, Nature nature) {}
+
+  /** Decides which changes can have caused a problem. */
+  public enum Nature {
+    /** There is not enough for all pods. Scaling causes no other problems, unless it is to zero. */
+    SHORTAGE,
+    /** A suspect does not exist. Its deletion counts even if the pods were already broken for another reason. */
+    ABSENCE,
+    OTHER
+  }
 
   public LastChanges(ObjectStore store, HistorySettings settings, Supplier<Registry> registry, Access access,
       InstantSource clock) {
@@ -69,7 +78,7 @@ public final class LastChanges {
     var byObject = entries.stream().filter(entry -> suspects.contains(entry.key().object()) && visibility.shows(entry))
         .collect(Collectors.groupingBy(entry -> entry.key().object()));
     return problems.stream().map(problem -> problem.suspects().stream()
-        .flatMap(suspect -> last(byObject.getOrDefault(suspect, List.of()), problem.began(), reader).stream())
+        .flatMap(suspect -> last(byObject.getOrDefault(suspect, List.of()), problem, reader).stream())
         .max(AMONG_SUSPECTS).map(entry -> Version.of(entry).json())).toList();
   }
 
@@ -79,14 +88,19 @@ public final class LastChanges {
   }
 
   /** Scaling can exceed a quota or the nodes, but only the time of the problem can show that it did. */
-  private static Optional<Entry> last(List<Entry> oldestFirst, Optional<Instant> began, Effects.Reader reader) {
+  private static Optional<Entry> last(List<Entry> oldestFirst, Problem problem, Effects.Reader reader) {
+    if (problem.nature() == Nature.ABSENCE && !oldestFirst.isEmpty() && Changes.deletes(oldestFirst.getLast())) {
+      return Optional.of(oldestFirst.getLast());
+    }
+    var began = problem.began();
+    boolean scalingCounts = problem.nature() == Nature.SHORTAGE && began.isPresent();
     return IntStream.range(0, oldestFirst.size()).boxed()
         .filter(index -> began.map(time -> precedes(oldestFirst.get(index), time)).orElse(true))
         .sorted(Comparator.comparing(oldestFirst::get, PREFERRED_LAST.reversed()))
         .filter(index -> {
           var next = Optional.of(index + 1).filter(later -> later < oldestFirst.size()).map(oldestFirst::get);
           var effect = reader.of(oldestFirst.get(index), next);
-          return effect == Effect.OTHER || (effect == Effect.SCALING && began.isPresent());
+          return effect == Effect.OTHER || (effect == Effect.SCALING && scalingCounts);
         }).findFirst().map(oldestFirst::get);
   }
 

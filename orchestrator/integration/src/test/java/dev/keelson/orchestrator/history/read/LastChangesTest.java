@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.authz.MastersAuthorizer;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.RecordedObjects;
+import dev.keelson.orchestrator.history.read.LastChanges.Nature;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.Registry;
@@ -67,6 +68,15 @@ final class LastChangesTest {
   }
 
   @Test
+  void what_is_missing_is_blamed_on_its_deletion_however_late() {
+    var first = maps.create(object("a", "1"), by("alice"));
+    objects.pass(Duration.ofMinutes(1));
+    maps.remove(first, by("bob"));
+    assertEquals("alice", author(ROOT, 0, Nature.OTHER));
+    assertEquals("bob", author(ROOT, 0, Nature.ABSENCE));
+  }
+
+  @Test
   void of_a_controller_a_deletion_counts_but_no_bookkeeping() {
     var first = maps.create(object("a", "1"), by(CONTROLLER));
     assertEquals("", author(ROOT, 0));
@@ -93,16 +103,17 @@ final class LastChangesTest {
       spec: {replicas: 0}                                                                 | bob   | bob
       spec: {template: {metadata: {labels: {app: b}}}}                                    | bob   | bob
       """)
-  void an_edit_that_breaks_nothing_is_not_blamed(String edit, String withTime, String withoutTime) throws IOException {
+  void an_edit_that_breaks_nothing_is_not_blamed(String edit, String shortage, String other) throws IOException {
     var deployments = objects.of("deployments");
     var stored = deployments.create(object("a", "1"), by("alice"));
     var suspects = List.of(new ObjectName("apps", "deployments", "default", "a"));
-    var problems = List.of(new LastChanges.Problem(suspects, Optional.of(start)),
-        new LastChanges.Problem(suspects, Optional.empty()));
+    var problems = List.of(new LastChanges.Problem(suspects, Optional.of(start), Nature.SHORTAGE),
+        new LastChanges.Problem(suspects, Optional.of(start), Nature.OTHER),
+        new LastChanges.Problem(suspects, Optional.empty(), Nature.SHORTAGE));
     for (var step : List.of(Map.entry("bob", edit), Map.entry("carol", "metadata: {annotations: {note: b}}"))) {
       ObjectNode edited = new ObjectMapper().readerForUpdating(stored.deepCopy()).readValue(Yaml.node(step.getValue()));
       stored = deployments.replace(edited, stored, by(step.getKey())).orElseThrow();
-      assertEquals(List.of(withTime, withoutTime),
+      assertEquals(List.of(shortage, other, other),
           changes.before(ROOT, problems).stream().map(change -> change.orElseThrow().path("user").asText()).toList());
     }
   }
@@ -114,8 +125,12 @@ final class LastChangesTest {
   }
 
   private String author(User user, int beganSeconds) {
+    return author(user, beganSeconds, Nature.OTHER);
+  }
+
+  private String author(User user, int beganSeconds, Nature nature) {
     var suspects = Stream.of("a", "b").map(name -> new ObjectName("", "configmaps", "default", name)).toList();
-    var problem = new LastChanges.Problem(suspects, Optional.of(start.plusSeconds(beganSeconds)));
+    var problem = new LastChanges.Problem(suspects, Optional.of(start.plusSeconds(beganSeconds)), nature);
     return changes.before(user, List.of(problem)).getFirst().map(change -> change.path("user").asText()).orElse("");
   }
 

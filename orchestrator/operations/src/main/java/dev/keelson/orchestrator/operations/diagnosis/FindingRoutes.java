@@ -169,10 +169,17 @@ public final class FindingRoutes {
     return survey;
   }
 
+  private static LastChanges.Nature natureOf(String code) {
+    return switch (code) {
+      case "Unschedulable", "QuotaExceeded", "Evicted", "VolumeNotAttached" -> LastChanges.Nature.SHORTAGE;
+      default -> code.startsWith("Missing") ? LastChanges.Nature.ABSENCE : LastChanges.Nature.OTHER;
+    };
+  }
+
   private ObjectNode withChanges(User user, Diagnosis diagnosis) {
     var problems = diagnosis.findings().stream().map(finding -> new LastChanges.Problem(finding.suspects().stream()
         .map(ref -> new ObjectName(ref.group(), ref.resource(), ref.namespace(), ref.name())).toList(),
-        finding.timing().since())).toList();
+        finding.timing().since(), natureOf(finding.code()))).toList();
     try {
       return DiagnosisJson.of(diagnosis, server.lastChanges().before(user, problems));
     } catch (Refusal _) {

@@ -136,7 +136,7 @@ final class Crashes {
     var message = exit.message().strip().lines().reduce("", (_, last) -> last);
     var cause = container.title() + verb + " with code " + exit.exitCode() + meaning(exit.exitCode());
     return pod.error(code, Phrases.quoting(cause, message),
-            "Read its logs, and correct the application, or its command or settings " + pod.where() + ".")
+            "Read its logs; then fix the application, or correct its command or settings " + pod.where() + ".")
         .lookAt(container.logsOfLastExit()).suspecting(pod.configuration());
   }
 

@@ -80,8 +80,9 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
     }
     int waited = progress.reason().equals("ProgressDeadlineExceeded")
         ? deployment.spec().progressDeadlineSeconds().orElse(0) : 0;
+    var detail = waited > 0 ? "no new pod became available within " + waited + " s" : progress.message();
     return Optional.of(Finding.error("RolloutStuck", ref,
-            Phrases.quoting("The rollout is stuck" + updated, progress.message()),
+            Phrases.quoting("The rollout is stuck" + updated, detail),
             "Check its newest pods, or go back with \"kubectl rollout undo" + arguments)
         .since(changed.minusSeconds(waited)).consequenceOf(ref).consequenceOf(
             pods().stream().filter(ReplicaCheck::isUnready).map(pod -> Ref.of(Pod.TYPE, pod)).toList()));
