@@ -1,7 +1,7 @@
 // All scenes are one test: after a failed test, Playwright starts a new worker, which would create them all again.
-import type {Page} from '@playwright/test';
 import {spawnSync} from 'node:child_process';
 import {run} from './cluster';
+import {expectSmallFirstView} from './firstView';
 import {expect, test} from './fixtures';
 import {createNamespaces, createObjects, play, readScenes, remove, type Scene} from './staging';
 
@@ -20,6 +20,7 @@ interface Finding {
 
 interface Diagnosis {
   findings: Finding[];
+  pending: number;
 }
 
 /** The longest grace period of a scene, and time for its pods to start on a slow machine. */
@@ -40,7 +41,7 @@ test('the overview and keelson why name the cause of each scene, and none for a 
   const falseAlarms = new Set<string>();
   let wrong: Scene[] = [];
   await attempt('wait for the findings', () => expect.poll(async () => {
-    const diagnosis = JSON.parse(await run('kubectl', ['get', '--raw', '/keelson/v1/findings'])) as Diagnosis;
+    const diagnosis = await diagnose('');
     wrong = scenes.filter(scene => !isRight(scene, diagnosis));
     wrong.filter(({finding}) => finding === 'none').forEach(scene => falseAlarms.add(describe(scene, diagnosis)));
     return wrong.map(scene => describe(scene, diagnosis));
@@ -53,13 +54,23 @@ test('the overview and keelson why name the cause of each scene, and none for a 
     return right.filter(scene => !isRight(scene, diagnosis)).map(scene => describe(scene, diagnosis));
   }).toEqual([]));
   for (const scene of right) {
-    await attempt(`${scene.name}: the overview`, () => expectOverview(page, scene));
+    await attempt(`${scene.name}: its namespace alone`, () => expectInNamespace(scene));
   }
+  // One page shows all scenes; a page for each would take minutes.
+  await attempt('the size of the overview', () => expectSmallFirstView(page));
+  await promptly.poll(async () => {
+    const rows = await page.locator('.problem').allInnerTexts();
+    return right.filter(scene => !isShown(scene, rows)).map(({name}) => name);
+  }, 'scenes that the overview shows wrongly').toEqual([]);
 });
 
 /** A step that fails makes the test fail, but does not stop it. */
 async function attempt(title: string, step: () => Promise<void>): Promise<void> {
   await test.step(title, step).catch((error: unknown) => expect.soft(false, `${title}: ${String(error)}`).toBe(true));
+}
+
+async function diagnose(namespace: string): Promise<Diagnosis> {
+  return JSON.parse(await run('kubectl', ['get', '--raw', `/keelson/v1/findings?namespace=${namespace}`])) as Diagnosis;
 }
 
 /** Its exit code says whether there are findings, so only the output counts. */
@@ -95,19 +106,23 @@ function describe(scene: Scene, diagnosis: Diagnosis): string {
   return `${scene.name}.yaml gives ${found.join(' and ') || 'no finding'}`;
 }
 
-async function expectOverview(page: Page, {namespace, finding, settles, change}: Scene): Promise<void> {
-  await page.goto(`/ui/?namespace=${namespace}`);
-  const health = page.getByRole('region', {name: 'Health'});
-  const problems = health.getByRole('list', {name: 'Problems'}).getByRole('listitem');
-  if (finding === 'none') {
-    await promptly(health.getByRole('heading', {level: 2}))
-      .toHaveText(settles ? /is healthy$|^No problems found/ : /is healthy$|^No problems found|^Waiting for \d/);
-    return promptly(problems).toHaveCount(0);
+function expectInNamespace(scene: Scene): Promise<void> {
+  return expect(async () => {
+    const diagnosis = await diagnose(scene.namespace);
+    expect(isRight(scene, diagnosis), describe(scene, diagnosis)).toBe(true);
+    expect(diagnosis.findings, 'no findings of other scenes').toEqual(findingsOf(scene, diagnosis));
+    if (scene.settles) {
+      expect(diagnosis.pending).toBe(0);
+    }
+  }).toPass({timeout: 15_000});
+}
+
+/** `rows` has the visible text of each problem, which starts with its object. */
+function isShown({namespace, finding, change}: Scene, rows: string[]): boolean {
+  const [row, ...others] = rows.filter(text => new RegExp(`^\\w+ ${namespace}[/.\\s]`).test(text));
+  if (finding === 'none' || !row) {
+    return finding === 'none' && !row;
   }
-  await promptly(problems.locator('.problem-cause')).toHaveText([new RegExp(finding.cause)]);
-  await promptly(problems.locator('.problem-cause')).toBeVisible();
-  await promptly(problems).toContainText(finding.object.replace('/', ' '));
-  if (finding.change && change) {
-    await promptly(problems).toContainText(`by ${change.user}`);
-  }
+  return others.length === 0 && row.replace(`${namespace}/`, '').startsWith(finding.object.replace('/', ' '))
+    && new RegExp(finding.cause, 'm').test(row) && (!finding.change || !change || row.includes(`by ${change.user}`));
 }

@@ -76,7 +76,7 @@ export async function remove(scenes: Scene[]): Promise<void> {
   await expect.poll(async () => {
     const left = await run('kubectl', ['get', 'namespaces', '-o', 'name']);
     return scenes.map(({namespace}) => namespace).filter(namespace => left.includes(namespace));
-  }, {intervals: [2000]}).toEqual([]);
+  }, {timeout: 120_000, intervals: [2000]}).toEqual([]);
 }
 
 function namespacesOf(scenes: Scene[]): Manifest[] {

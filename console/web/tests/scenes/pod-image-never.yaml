@@ -6,7 +6,10 @@ finding:
 await: [deployment/web, --for=condition=Available]
 change:
   user: alice
-  kubectl: [set, image, deployment/web, 'main=busybox:1.63']
+  kubectl:
+    - patch
+    - deployment/web
+    - '--patch=spec: {template: {spec: {containers: [{name: main, image: "busybox:1.63", imagePullPolicy: Never}]}}}'
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -21,4 +24,3 @@ spec:
         - name: main
           image: busybox:1.36
           command: [sleep, '3600']
-          imagePullPolicy: Never
