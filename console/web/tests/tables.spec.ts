@@ -61,6 +61,18 @@ test('a row shows its status and its cause, also on a phone', async ({page, name
   expect(await overflowOf(page.locator('.row-table'))).toBe(0);
 });
 
+test('a table that is wider than the window keeps its names whole', async ({page, namespace, apply}) => {
+  await apply({
+    apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: {name: 'data'},
+    spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1Mi'}}},
+  });
+  await page.setViewportSize({width: 900, height: 600});
+  await page.goto(`/ui/r/core/persistentvolumeclaims?namespace=${namespace}`);
+  await page.getByLabel('All columns').check();
+  expect(await overflowOf(page.locator('.row-table'))).toBeGreaterThan(0);
+  expect(await overflowOf(page.locator('.row-name'))).toBe(0);
+});
+
 test('events show their object and their whole message', async ({page, namespace, apply}) => {
   const message = (index: number): string => `${'Something has failed. '.repeat(4 + index % 9)}Cause ${index}.`;
   await apply(...Array.from({length: 50}, (_, index) => ({
@@ -97,6 +109,7 @@ test('the menu of a row offers what the user may do', async ({page, viewer, name
   await expect(page.getByRole('menuitem', {name: 'Delete'})).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(button(page, 'Actions for web')).toBeFocused();
+  await expect(page.locator('td[data-label=Memory]')).toHaveText(/\d [KM]iB/);
   await choose(page, 'web', 'Logs');
   await expect(page.getByRole('log')).toHaveText('hello');
 });

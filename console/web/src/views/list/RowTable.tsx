@@ -115,15 +115,22 @@ function Heading({column, width, order, onOrder}: Ordered & {column: ShownColumn
   </th>;
 }
 
+/** The reason of an event wraps between its words. */
+function breakable(text: string, {name}: ShownColumn): JSX.Element[] | string {
+  return name === 'Reason' ? text.split(/(?=[A-Z][a-z])/).map(word => <>{word}<wbr /></>) : text;
+}
+
 function Cells(props: {row: Row; columns: ShownColumn[]; href: string; finding?: Finding}): JSX.Element {
   const {row, columns, href, finding} = props;
   // Scrolling renders only the rows that come into view.
   return useMemo(() => <>{columns.map((column, index) => {
     const text = column.textOf(row);
     const part = partOf(column, text, row);
-    const title = text.length > 30 && part !== 'message' ? text : undefined;
+    const title = text.length > 14 && part !== 'message' ? text : undefined;
     return <td key={index} data-part={part} data-label={column.name} title={title}>{column.isLink ? <>
-      <div class="row-name"><a class="object" href={href}>{text || row.metadata.name}</a></div>
+      <div class="row-name">
+        <a class="object" href={href}>{breakable(text || row.metadata.name, column)}</a>
+      </div>
       {finding && <p class={`row-cause ${toneOfFinding(finding)}`} title={finding.remedy}>
         <Icon name={toneOfFinding(finding)} size={14} /> {finding.cause}
       </p>}

@@ -46,7 +46,7 @@ function usageColumns(usage: Map<string, Usage>, capacities?: Capacities, cell?:
     const amountOf = (row: Row): number => usage.get(row.key)?.[field] ?? -1;
     const textOf = (row: Row): string => usage.has(row.key) ? format(amountOf(row)) : '<none>';
     return {
-      name, description, type: 'string', before: 'Age', width: capacities || cell ? 15 : 8, amountOf, textOf,
+      name, description, type: 'string', before: 'Age', width: capacities ? 15 : cell ? 12 : 8, amountOf, textOf,
       render: row => usage.has(row.key) && (!capacities ? cell?.(row, field, amountOf(row))
         : <Meter label={name} value={amountOf(row)} max={quantity(capacities.get(row.metadata.name)?.[field])}>
           {textOf(row)}

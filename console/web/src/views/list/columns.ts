@@ -22,7 +22,13 @@ export interface AddedColumn extends ShownColumn {
   before: string;
 }
 
-const WRAPPED_WIDTHS = new Map([['Name', 32], ['Message', 30], ['Object', 22], ['Namespace', 12]]);
+const WRAPPED_WIDTHS = new Map([['Name', 32], ['Message', 30], ['Object', 24], ['Reason', 18], ['Namespace', 12]]);
+/** The server lists it among the usual columns, but it is long and nearly always empty. */
+const RARE = 'VolumeAttributesClass';
+/** The name of a claim's volume is generated, so its beginning is enough. */
+const CUT_WIDTHS = new Map([['Volume', 14]]);
+/** How much wider the bold text of a link is. */
+const BOLD = 1.1;
 const NAMESPACE: ShownColumn = {name: 'Namespace', type: 'string', textOf: row => row.metadata.namespace ?? ''};
 
 export function shownColumns(
@@ -30,7 +36,7 @@ export function shownColumns(
 ): ShownColumn[] {
   const shown: ShownColumn[] = columns
     .map((column, index) => ({...column, textOf: (row: Row) => row.cells[index] ?? ''}))
-    .filter(column => wide || !column.priority)
+    .filter(column => wide || !(column.priority || column.name === RARE))
     .flatMap(column => [...added.filter(({before}) => before === column.name), column]);
   // The names of events are in the wide table only.
   const link = shown.find(({name}) => name === 'Name') ?? shown.find(({name}) => name === 'Reason') ?? shown[0];
@@ -47,8 +53,9 @@ export function widthsOf(columns: ShownColumn[], rows: Row[]): number[] {
   return columns.map(column => {
     const longest = column.width
       ?? (isAge(column) ? 5 : rows.reduce((most, row) => Math.max(most, column.textOf(row).length), 0));
-    const limit = hasMessage ? WRAPPED_WIDTHS.get(column.name) ?? 16 : column.isLink ? 56 : 32;
-    return Math.max(column.name.length, Math.min(limit, longest));
+    const limit = hasMessage ? WRAPPED_WIDTHS.get(column.name) ?? 16
+      : column.isLink ? 56 : CUT_WIDTHS.get(column.name) ?? 32;
+    return Math.max(column.name.length, Math.min(limit, column.isLink ? BOLD * longest : longest));
   });
 }
 
