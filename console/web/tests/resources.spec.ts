@@ -115,7 +115,8 @@ test('a workload is scaled, rolled back, restarted and deleted', async ({page, n
     await act(page, 'Roll back', dialog => expect(dialog.getByRole('radio', {name: /^Revision 1/})).toBeChecked());
     expect(await annotations(kind)).toBe('{"version":"1"}');
   }
-  await page.getByRole('region', {name: 'Owners and children'}).locator('a[href*="/pods/"]').last().click();
+  await expect(page.getByRole('region', {name: 'Owners and children'}).getByRole('link')).toHaveCount(2);
+  await page.getByRole('region', {name: 'Pods'}).locator('a.object').last().click();
   await expect(page.getByRole('region', {name: 'Conditions'})).toContainText(/PodScheduled.*available/);
   await expect(page.getByRole('region', {name: 'Diagnosis'})).toContainText('absent=true');
   await expect(page.getByRole('region', {name: 'Events'})).toContainText('FailedScheduling');

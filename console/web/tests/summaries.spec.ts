@@ -134,7 +134,7 @@ test('a CronJob, a quota, a budget and an autoscaler fit a phone', async ({page,
     .toBeLessThan(await left(link(card(page, 'Last runs'), 'run')));
 });
 
-test('a claim and its node show usage, backups, a move and an upgrade', async ({page, namespace, apply, kubectl}) => {
+test('a claim and its node show backups, a move and an upgrade', async ({page, namespace, apply, kubectl}) => {
   await apply(
     object('v1', 'PersistentVolumeClaim', 'data',
       {spec: {storageClassName: 'local', accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1Gi'}}}}),
@@ -147,31 +147,29 @@ test('a claim and its node show usage, backups, a move and an upgrade', async ({
   const node: string = volume.spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0];
   const respond = (end: string, json: object) =>
     page.route(url => url.pathname.endsWith(end), route => route.fulfill({json}));
-  const inventory = page.waitForResponse(/\/proxy\/volumes$/);
   await page.goto(`/ui/r/core/persistentvolumeclaims/data?namespace=${namespace}`);
-  expect(Object.keys((await (await inventory).json()).used)).toContain(name);
   await expect(card(page, 'Storage')).toContainText('the data is deleted with the claim');
   await expect(rows(page, 'Used by')).toHaveText([/Pod db/]);
   await expect(card(page, 'Backups')).toContainText('has no backup');
+  await page.getByRole('button', {name: 'Delete'}).click();
+  await expect(page.getByRole('dialog')).toContainText(/reclaim policy Delete. Keelson has no backup of it/);
 
-  // A real measurement, backup, move and upgrade would take minutes.
+  // A real backup, move and upgrade would take minutes.
   volume.metadata.annotations['keelson.dev/transfer'] =
     JSON.stringify({kind: 'MOVE', phase: 'COPYING', source: node, target: 'other', message: MARKUP});
   await respond(`/persistentvolumes/${name}`, volume);
-  await respond('/proxy/volumes', {used: {[name]: 20 << 20}});
   await respond(`/keelson-volume-${name}`,
     {data: {record: JSON.stringify({copies: [{time: '2020-01-02T00:00:00Z', snapshot: '0123abcd', base: '/mnt'}]})}});
   await respond('/keelson/v1/upgrade',
     {version: '9.0.0', packages: [{}], steps: [{machine: {name: node, role: 'NODE'}, state: 'INSTALLING', note: ''}]});
   await page.reload();
   await expect(page.getByRole('status').filter({hasText: `A move from ${node} to other`})).toContainText(MARKUP);
-  await expect(card(page, 'Storage')).toContainText('20 MiB (size not enforced)');
   await expect(rows(page, 'Backups')).toHaveText([/ago.*0123abcd/]);
 
   await link(card(page, 'Storage'), node).click();
   await expect(page.getByText('This machine is installing it')).toBeVisible();
   await expect(card(page, 'Failover')).toContainText(/Responding.*Supported by its agent/);
-  await expect(rows(page, 'Local volumes').filter({hasText: name})).toContainText(/Bound.*20 MiB/);
+  await expect(rows(page, 'Local volumes').filter({hasText: name})).toContainText(/Bound.*1Gi/);
   await link(card(page, 'Local volumes'), name).click();
   await link(card(page, 'Storage'), 'local').click();
   await expect(card(page, 'New volumes')).toContainText('When the first pod of a claim is scheduled');

@@ -1,4 +1,6 @@
 import type {ComponentChildren, JSX} from 'preact';
+import {kindOf} from '../../../api/discovery';
+import {controllerOf} from '../../../api/owners';
 import {core} from '../../../api/paths';
 import {listLink} from '../../../app/links';
 import {Age} from '../../../ui/Age';
@@ -8,7 +10,7 @@ import {idOf, pairs, type Node, type Pod, type Workload} from '../fields';
 import type {ObjectTabProps} from '../props';
 import {useServerRow} from '../serverRow';
 import {VolumeSource} from './containerSettings';
-import {Link} from './Link';
+import {KindLink, Link} from './Link';
 
 type Fact = [string, ComponentChildren];
 
@@ -38,7 +40,9 @@ const FURTHER: Record<string, (props: ObjectTabProps) => Fact[]> = {
 /** The columns of the server's wide table, which exist for every kind, and further facts of common kinds. */
 export function Details({kind, object}: ObjectTabProps): JSX.Element {
   const {columns = [], rows: [row] = []} = useServerRow(kind, object) ?? {};
-  const {creationTimestamp, uid} = object.metadata;
+  const {namespace, creationTimestamp, uid} = object.metadata;
+  const owner = controllerOf(object);
+  const ownerKind = owner && kindOf(owner);
   const cells = columns.map((column, index): Fact => {
     const text = row?.cells[index];
     const isShown = row && text && text !== '<none>' && text !== '<unset>' && !REPEATED.has(column.name)
@@ -49,6 +53,8 @@ export function Details({kind, object}: ObjectTabProps): JSX.Element {
     <Facts entries={[
       ...cells,
       ...FURTHER[idOf(kind)]?.({kind, object}) ?? [],
+      ['Controlled by', ownerKind &&
+        <KindLink group={ownerKind.group} kind={owner.kind} namespace={namespace} name={owner.name} />],
       ['Created', creationTimestamp && <Age time={creationTimestamp} suffix=" ago" />],
       ['UID', uid && <span class="mono muted">{uid}</span>],
     ]} />

@@ -4,7 +4,7 @@ import {useLiveList} from '../../../api/live';
 import {core} from '../../../api/paths';
 import {Age} from '../../../ui/Age';
 import {Badge, Card} from '../../../ui/layout';
-import {Async, Empty} from '../../../ui/states';
+import {Async} from '../../../ui/states';
 import {idOf, lastSeen, type KubeEvent} from '../fields';
 import type {ObjectTabProps} from '../props';
 
@@ -18,7 +18,7 @@ export function Events({kind, object: {metadata: {name, namespace, uid}}}: Objec
     ? `involvedObject.kind=Node,involvedObject.name=${name}` : `involvedObject.uid=${uid}`;
   const live = useLiveList<KubeEvent>(mayList ? EVENTS : undefined, {namespace, fieldSelector});
   return !mayList ? null : <Card title="Events" flush>
-    <Async of={live}>{events => events.length === 0 ? <Empty title="No recent events" />
+    <Async of={live}>{events => events.length === 0 ? <p class="remark">No recent events.</p>
       : <div class="scroll"><table class="notes">
         <thead><tr><th>Last seen</th><th>Reason</th><th>Message</th><th>Count</th><th>Source</th></tr></thead>
         <tbody>{events.toSorted(newestFirst).slice(0, SHOWN).map(event => <tr key={event.metadata.uid}>

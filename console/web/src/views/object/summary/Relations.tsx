@@ -16,7 +16,7 @@ const SHOWN_CHILDREN = 20;
 /** Owner references can form a cycle. */
 const CHILD_LEVELS = 3;
 
-/** The tree from the topmost owner down to the pods. */
+/** The tree from the topmost owner down to the object's descendants. */
 export function Relations({kind, object}: ObjectTabProps): JSX.Element | null {
   const {name, namespace, uid = '', ownerReferences = []} = object.metadata;
   const owners = useOwners(object);

@@ -1,22 +1,18 @@
 import type {ComponentChildren, JSX} from 'preact';
 import {core} from '../../../api/paths';
-import {quantity} from '../../../api/quantity';
 import type {Metadata} from '../../../api/types';
 import {Age} from '../../../ui/Age';
-import {bytes} from '../../../ui/format';
 import {Badge, Card, Facts} from '../../../ui/layout';
-import {Meter} from '../../../ui/Meter';
 import {Async, Notice} from '../../../ui/states';
 import {isLocal, nodeOf, transferOf, useBackups, type Transfer} from '../../overview/volumes';
-import type {Claim, PersistentVolume, Pod} from '../fields';
+import type {Claim, PersistentVolume} from '../fields';
 import type {ObjectTabProps} from '../props';
 import {Link} from './Link';
 import {useReadableObject} from './readable';
 import {Rows} from './Rows';
 import {selected} from './selectorWords';
 import {RECLAIMING} from './StorageClass';
-import {Users, useUsers} from './UsedBy';
-import {useLocalUsage, useMountedUsage} from './volumeUsage';
+import {Users} from './UsedBy';
 
 interface Props {
   /** Absent while the claim is not bound, and if the user may not read volumes. */
@@ -64,18 +60,11 @@ function Storage({volume, claim, storageClass, facts}: Props): JSX.Element {
   const {persistentVolumeReclaimPolicy: policy = '', nodeAffinity, local, hostPath, nfs, csi} = volume?.spec ?? {};
   const node = volume && nodeOf(volume);
   const transfer = volume && transferOf(volume);
-  const found = useUsers('PersistentVolumeClaim', claim);
-  const pod = found.data?.flatMap(({users}) => users).map(({object}) => object as Pod)
-    .find(({status}) => status?.phase === 'Running');
-  const used = useLocalUsage(node).get(volume?.metadata.name ?? '');
-  const {usedBytes, capacityBytes} = useMountedUsage(volume && !node ? pod?.spec?.nodeName : undefined, claim);
   return <>
     {transfer && <TransferNotice {...transfer} />}
     <Card title="Storage">
       <Facts entries={[
         ...facts,
-        ['Used', volume && used !== undefined ? <LocalUsage volume={volume} used={used} />
-          : usedBytes !== undefined && <Fill used={usedBytes} size={capacityBytes} />],
         ['Class', storageClass ? <Link group="storage.k8s.io" kind="StorageClass" name={storageClass} /> : 'None'],
         ['Reclaim policy', RECLAIMING[policy]],
         ['Node', node ? <Link kind="Node" name={node} /> : nodeAffinity?.required?.nodeSelectorTerms
@@ -86,20 +75,9 @@ function Storage({volume, claim, storageClass, facts}: Props): JSX.Element {
         ['Volume handle', csi?.volumeHandle],
       ]} />
     </Card>
-    {claim && <Users found={found} />}
+    {claim && <Users kind="PersistentVolumeClaim" target={claim} />}
     {volume && isLocal(volume) && <Backups volume={volume.metadata.name} />}
   </>;
-}
-
-/** A volume whose size is not enforced is not full at that size, so it gets no bar. */
-export function LocalUsage({volume: {metadata, spec}, used}: {volume: PersistentVolume; used: number}): JSX.Element {
-  return metadata.annotations?.['keelson.dev/enforced-size'] === 'true'
-    ? <Fill used={used} size={quantity(spec?.capacity?.['storage'])} />
-    : <>{bytes(used)} <span class="muted">(size not enforced)</span></>;
-}
-
-function Fill({used, size}: {used: number; size?: number}): JSX.Element {
-  return <Meter label="Used storage" value={used} max={size}>{bytes(used)}{size ? ` of ${bytes(size)}` : ''}</Meter>;
 }
 
 function TransferNotice({kind, phase, source, target, message}: Transfer): JSX.Element | null {

@@ -71,11 +71,9 @@ export default function SummaryTab(props: ObjectTabProps): JSX.Element {
       {!!finalizers?.length && `It is waiting for these finalizers: ${finalizers.join(', ')}.`}
     </Notice>}
     {idOf(props.kind) === 'nodes' && <NodeUpgrade {...props} />}
-    <div class="columns">
-      <Details {...props} />
-      <div class="stack"><Relations {...props} /><Labels {...props} /></div>
-    </div>
+    <Details {...props} />
     {(SECTIONS[idOf(props.kind)] ?? [FieldTree]).map((Section, index) => <Section key={index} {...props} />)}
+    <div class="columns"><Relations {...props} /><Labels {...props} /></div>
     <Conditions {...props} />
     <Events {...props} />
   </div>;

@@ -29,16 +29,16 @@ const WORKLOADS = [
 const SECRET_USERS = ['ingresses.networking.k8s.io', 'serviceaccounts', ...WORKLOADS];
 
 export function UsedBy({kind, object}: ObjectTabProps): JSX.Element {
-  return <Users found={useUsers(kind.kind, object.metadata)} />;
+  return <Users kind={kind.kind} target={object.metadata} />;
 }
 
 /** The objects that name the target. The API cannot select them, so its namespace is searched. */
-export function useUsers(targetKind: string, target: Metadata | undefined): Loaded<Found[]> {
+function useUsers(targetKind: string, target: Metadata): Loaded<Found[]> {
   const all = useKinds();
   const kinds = (targetKind === 'Secret' ? SECRET_USERS : WORKLOADS)
     .flatMap(id => all.filter(kind => idOf(kind) === id));
-  return useLoad(signal => Promise.all(target ? kinds.map(kind => search(kind, targetKind, target, signal)) : []),
-    [targetKind, target?.namespace, target?.name], SEARCH_PERIOD);
+  return useLoad(signal => Promise.all(kinds.map(kind => search(kind, targetKind, target, signal))),
+    [targetKind, target.namespace, target.name], SEARCH_PERIOD);
 }
 
 async function search(kind: Kind, targetKind: string, target: Metadata, signal: AbortSignal): Promise<Found> {
@@ -55,7 +55,8 @@ async function search(kind: Kind, targetKind: string, target: Metadata, signal: 
   return {kind, users, gap: metadata.continue ? 'truncated' : undefined};
 }
 
-export function Users({found}: {found: Loaded<Found[]>}): JSX.Element {
+export function Users(props: {kind: string; target: Metadata}): JSX.Element {
+  const found = useUsers(props.kind, props.target);
   const [forbidden, truncated] = ['forbidden', 'truncated'].map(wanted =>
     found.data?.filter(({gap}) => gap === wanted).map(({kind}) => pluralOf(kind)).join(', '));
   return <Card title="Used by" flush>

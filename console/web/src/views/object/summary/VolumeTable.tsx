@@ -10,8 +10,7 @@ import type {ObjectTabProps} from '../props';
 import {Link} from './Link';
 import {useReadableList} from './readable';
 import {Rows} from './Rows';
-import {LocalUsage, PHASES, claimLink} from './Storage';
-import {useLocalUsage} from './volumeUsage';
+import {PHASES, claimLink} from './Storage';
 
 interface Props {
   title: string;
@@ -32,12 +31,11 @@ export function ClassVolumes({object}: ObjectTabProps): JSX.Element {
 
 function VolumeTable({title, includes, node}: Props): JSX.Element | null {
   const volumes = useReadableList<PersistentVolume>(core('persistentvolumes'));
-  const usage = useLocalUsage(volumes?.data?.some(includes) ? node : undefined);
   const claims = useLocalClaims().data;
 
   function cells(volume: PersistentVolume): ComponentChildren[] {
     const {metadata: {name}, spec: {claimRef, capacity} = {}, status: {phase = 'Pending'} = {}} = volume;
-    const [transfer, used, holder] = [running(volume), usage.get(name), nodeOf(volume)];
+    const [transfer, holder] = [running(volume), nodeOf(volume)];
     const claim = phase === 'Bound'
       && claims?.find(each => each.name === claimRef?.name && each.namespace === claimRef.namespace);
     return [
@@ -47,14 +45,13 @@ function VolumeTable({title, includes, node}: Props): JSX.Element | null {
       claimLink(volume),
       holder && holder !== node && <Link kind="Node" name={holder} />,
       capacity?.['storage'],
-      used !== undefined && <LocalUsage volume={volume} used={used} />,
       claim && (claim.lastBackup ? <Age time={claim.lastBackup} suffix=" ago" /> : 'None'),
     ];
   }
 
   return !volumes ? null : <Card title={title} flush>
     <Async of={volumes}>{all => <Rows items={all.filter(includes)} cells={cells}
-      columns={['Volume', 'Status', 'Claim', 'Node', 'Size', 'Used', 'Last backup']} />}
+      columns={['Volume', 'Status', 'Claim', 'Node', 'Size', 'Last backup']} />}
     </Async>
   </Card>;
 }

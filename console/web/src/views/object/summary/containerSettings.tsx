@@ -8,7 +8,7 @@ import {LongText} from './LongText';
 import {podSpecOf, sourcesOf} from './references';
 
 export function Command({words}: {words: string[]}): JSX.Element {
-  const quoted = words.map(word => /^[\w=:,./-]+$/.test(word) ? word : JSON.stringify(word));
+  const quoted = words.map(word => /^[\w=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
   return <div class="mono"><LongText text={quoted.join(' ')} /></div>;
 }
 

@@ -19,22 +19,17 @@ export interface Candidates extends Table {
   kind: Kind;
 }
 
-/** The kinds of the children and grandchildren that built-in controllers create. */
-const DESCENDANTS: Record<string, string[]> = {
-  'deployments.apps': ['replicasets.apps', 'pods'],
-  'replicasets.apps': ['pods'],
-  'statefulsets.apps': ['pods'],
-  'daemonsets.apps': ['pods'],
-  'replicationcontrollers': ['pods'],
-  'jobs.batch': ['pods'],
-  'cronjobs.batch': ['jobs.batch', 'pods'],
-  'services': ['endpointslices.discovery.k8s.io'],
+/** The children that built-in controllers create, except pods and Jobs, which have a table of their own. */
+const CHILDREN: Record<string, string> = {
+  'deployments.apps': 'replicasets.apps',
+  'services': 'endpointslices.discovery.k8s.io',
 };
 
 /** What operators usually create, besides objects of their own group. */
 const OPERATED = new Set([
-  ...Object.keys(DESCENDANTS), 'pods', 'configmaps', 'secrets', 'persistentvolumeclaims', 'serviceaccounts',
-  'ingresses.networking.k8s.io', 'poddisruptionbudgets.policy',
+  'deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'replicationcontrollers',
+  'jobs.batch', 'cronjobs.batch', 'services', 'pods', 'configmaps', 'secrets', 'persistentvolumeclaims',
+  'serviceaccounts', 'ingresses.networking.k8s.io', 'poddisruptionbudgets.policy',
 ]);
 const OWNER_LEVELS = 6;
 export const SEARCHED_PER_KIND = 500;
@@ -79,7 +74,7 @@ async function read(
 /** The tables in which the object's descendants are. The API cannot select by owner. */
 export function useCandidates(kind: Kind, object: KubeObject): {tables: Candidates[]; error?: Error} {
   const kinds = useKinds();
-  const [child, grandchild] = (DESCENDANTS[idOf(kind)] ?? []).map(id => kinds.find(each => idOf(each) === id));
+  const child = kinds.find(each => idOf(each) === CHILDREN[idOf(kind)]);
   const {name, namespace} = object.metadata;
   const labelSelector = idOf(kind) === 'services'
     ? `kubernetes.io/service-name=${name}` : podSelector(object);
@@ -87,7 +82,6 @@ export function useCandidates(kind: Kind, object: KubeObject): {tables: Candidat
     && (each.group === kind.group || OPERATED.has(idOf(each))) && (each.namespaced || !kind.namespaced));
   const results = [
     useWatched(child, namespace, labelSelector),
-    useWatched(grandchild, namespace, labelSelector),
     useLoad(signal => search(operated, namespace, signal), [], operated.length > 0 ? SEARCH_PERIOD : undefined),
   ];
   return {tables: results.flatMap(({data = []}) => data), error: results.find(({error}) => error)?.error};
