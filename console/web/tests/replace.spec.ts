@@ -31,6 +31,7 @@ test('a pod is replaced for an immutable field, but not by an invalid one', asyn
   await expect(page.locator('.cm-rejected')).toHaveText('disk: drum');
   await button(page, 'Replace…').click();
   await expect(page.getByRole('dialog').locator('ins')).toHaveText('disk: drum');
+  await expect(page.getByRole('dialog')).not.toContainText(uid);
   expect(await stored('.metadata.uid')).toBe(uid);
   await confirmDialog(page, 'Replace');
   expect(await stored('.spec.nodeSelector.disk')).toBe('drum');
@@ -108,6 +109,9 @@ test('an exported List is created, and its last applied configuration is folded'
   await editorOf(page).fill('a: 1\na: 2');
   await button(page, 'Review changes').click();
   await expect(page.locator('.cm-rejected')).toHaveText('a: 2');
+  // Filling in over colored text makes Chromium copy its color into a style attribute, which the CSP reports.
+  await editorOf(page).press('Control+a');
+  await editorOf(page).press('Delete');
   await editorOf(page).fill(exported);
   await button(page, 'Review changes').click();
   await confirmDialog(page, 'Create');

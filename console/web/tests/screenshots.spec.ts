@@ -44,6 +44,9 @@ async function captureLinks(page: Page, links: Locator, prefix: string): Promise
       await page.getByRole('button', {name: 'Open shell'}).click();
       await expect(page.locator('.xterm-rows')).toContainText('#');
     }
+    if (label === 'Logs' && prefix !== 'pending ') {
+      await expect(page.getByRole('log')).toContainText('GET');
+    }
     await capture(page, prefix + label);
   }
 }

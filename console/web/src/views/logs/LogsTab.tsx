@@ -54,7 +54,7 @@ function Logs({owner, pods, isWorkload}: {owner: KubeObject; pods: Pod[]; isWork
       return <Empty title="No line matches the filter" />;
     }
     if (sources.length) {
-      return isLoading ? <Loading /> : <Empty title="No output yet" />;
+      return isLoading ? <Loading /> : <div class="log-silence"><Empty title="No output yet" /></div>;
     }
     return previous ? <Empty title="No previous instance">No container has restarted.</Empty>
       : <Empty title="No container has started">Its output will appear here when one does.</Empty>;

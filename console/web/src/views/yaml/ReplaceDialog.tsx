@@ -8,7 +8,9 @@ import {Notice} from '../../ui/states';
 import {toast} from '../../ui/toasts';
 import {DataLoss, useConsent, useLosses} from '../object/actions/DataLoss';
 import {draft} from './draft';
+import {without} from './fields';
 import {ObjectDiff} from './ObjectDiff';
+import {IDENTITY} from './recreated';
 import {replace, type Replacement} from './replacement';
 
 interface Props {
@@ -48,7 +50,7 @@ export function ReplaceDialog({kind, plan, onClose}: Props): JSX.Element {
       {live && <p>It is deleted with the objects it owns, and then created from your text. {cautionFor(kind)}</p>}
       <DataLoss losses={losses} />
       {consent.field}
-      {awaited ? <Waiting old={awaited} /> : <ObjectDiff before={live} after={wanted} />}
+      {awaited ? <Waiting old={awaited} /> : <ObjectDiff before={live && without(live, IDENTITY)} after={wanted} />}
     </div>
   </Confirm>;
 }

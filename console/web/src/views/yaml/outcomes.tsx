@@ -29,8 +29,10 @@ export function Reasons({error}: {error: Error}): JSX.Element {
 
 /** What follows the first line is usually a diff, which needs its line breaks and indentation. */
 function Message({text}: {text: string}): JSX.Element {
-  const [first, ...rest] = text.trimEnd().split('\n');
-  return <>{first}{rest.length > 0 && <pre class="refusal-details" tabIndex={0}>{rest.join('\n')}</pre>}</>;
+  const [first = '', ...rest] = text.trimEnd().split('\n');
+  const words = first.replaceAll(',`', ', `').split(/`([^`]+)`/)
+    .map((part, index) => index % 2 ? <code>{part}</code> : part);
+  return <>{words}{rest.length > 0 && <pre class="refusal-details" tabIndex={0}>{rest.join('\n')}</pre>}</>;
 }
 
 export function Conflicts({collision, onKeep}: {collision: Collision; onKeep: () => void}): JSX.Element {

@@ -6,7 +6,7 @@ const metadata = (...names: string[]): Path[] => names.map(name => ['metadata', 
 const spec = (...names: string[]): Path[] => names.map(name => ['spec', name]);
 const annotations = (...names: string[]): Path[] => names.map(name => ['metadata', 'annotations', name]);
 
-const IDENTITY = [
+export const IDENTITY = [
   ...BOOKKEEPING, ...metadata('uid', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'),
 ];
 const OWNERS = ['metadata', 'ownerReferences'];
