@@ -81,12 +81,25 @@ test('all changes of one user are undone, except those excluded', async ({page, 
   await kubectl(...ALICE, 'create', 'configmap', 'kept');
   await kubectl('patch', 'configmap', 'edited', ...data({b: 'mine'}));
   await reviewUndoOfAlice(page, namespace);
+  const removed = page.getByRole('region', {name: 'ConfigMap removed'});
+  await removed.getByText('The whole object').click();
+  await expect(removed.getByText('a: old')).toBeVisible();
   await page.getByRole('region', {name: 'ConfigMap kept'}).getByLabel('Include').uncheck();
   await expect(page.getByRole('dialog')).toContainText('3 of 4 objects included');
   await confirmDialog(page, 'Undo');
   expect(await kubectl('get', 'configmaps', '--field-selector=metadata.name!=kube-root-ca.crt', '-o',
     'jsonpath={range .items[*]}{.metadata.name}:{.data.a}:{.data.b};{end}'))
     .toBe('edited:old:mine;kept::;removed:old:;');
+});
+
+test('the undo of what went with its owner brings the owner back', async ({page, namespace, kubectl}) => {
+  await kubectl('create', 'deployment', 'web', '--image=busybox:1.36', '--replicas=0');
+  await kubectl('rollout', 'status', 'deployment/web');
+  await kubectl(...ALICE, 'delete', 'deployment/web');
+  await page.goto(`/ui/history?namespace=${namespace}`);
+  await button(page.getByRole('listitem').filter({hasText: 'along with Deployment web'}), 'Undo this change').click();
+  await confirmDialog(page, 'Undo');
+  expect(await kubectl('get', 'deployments', '-o', 'name')).toContain('/web');
 });
 
 test('a pod returns together with its service account, but not without', async ({page, namespace, apply, kubectl}) => {

@@ -86,6 +86,10 @@ export function shortName(user: string): string {
   return user.replace(/^system:serviceaccount:kube-system:/, '');
 }
 
+function toolName(manager: string): string {
+  return manager === 'kubectl-client-side-apply' ? 'kubectl-apply' : manager;
+}
+
 export function Operation({change}: {change: Change}): JSX.Element {
   const {label, tone} = describe(change);
   return <Badge tone={tone}>{label}</Badge>;
@@ -99,7 +103,7 @@ export function Author({change}: {change: Change}): JSX.Element {
     ? <span class="author" title={user}>
       {shortName(user)}
       {cause && !isCompletion(change) ? <span class="muted">, along with {cause.kind} {cause.name}</span>
-        : manager && !isByController(change) && <span class="muted"> with {manager}</span>}
+        : manager && !isByController(change) && <span class="muted"> with {toolName(manager)}</span>}
     </span>
     : <span class="muted">Author not recorded</span>;
 }

@@ -36,6 +36,9 @@ export function StepReview({trial: {step, written, error}, isAlone, isChosen, aw
   const {object: {kind, namespace, name}, action, changes, live, result, conflicts, warnings} = step;
   const [label, tone] = ACTIONS[action];
   const [change] = changes;
+  const diff = <ObjectDiff before={live} after={written?.result ?? result} />;
+  // A whole object would push the other steps and their conflicts out of sight.
+  const isFolded = !isAlone && action !== 'update';
   return <section class="stack undo-step" aria-label={`${kind} ${name}`}>
     <header class="row">
       <Badge tone={tone}>{label}</Badge>
@@ -57,7 +60,7 @@ export function StepReview({trial: {step, written, error}, isAlone, isChosen, aw
       && <div><button type="button" onClick={() => editAsNew(result)}>Edit before creating</button></div>}
     {action === 'none' ? <p class="muted">{warnings.join(' ')}</p> : <>
       <Warnings warnings={[...warnings, ...written?.warnings ?? []]} />
-      <ObjectDiff before={live} after={written?.result ?? result} />
+      {isFolded ? <details><summary class="muted small">The whole object</summary>{diff}</details> : diff}
     </>}
   </section>;
 }

@@ -28,7 +28,9 @@ export function accessToUndo(change: Change): ResourceAccess {
 }
 
 export function UndoButton(props: {change: Change; onUndo: OnUndo; inList?: boolean}): JSX.Element | null {
-  const {change, onUndo, inList} = props;
+  const {onUndo, inList, change: {cause}} = props;
+  // What went with its owner comes back only with that. The objects of a namespace come back one by one.
+  const change = cause && !['Namespace', 'CustomResourceDefinition'].includes(cause.kind) ? cause : props.change;
   const isReversible = change.operation !== 'existing' && !['status', 'binding'].includes(change.subresource ?? '');
   const mayUndo = useCan(isReversible ? {...accessToUndo(change), name: inList ? undefined : change.name} : undefined);
   return !mayUndo ? null : <button class={inList ? 'quiet' : ''} aria-label="Undo this change"
