@@ -10,6 +10,9 @@ import org.junit.jupiter.api.TestInstance;
 /** What people watch a cluster with: the add-ons, and the console in a browser. */
 @Tag("console")
 final class ConsoleIT extends OnThreeNodes {
+  /** These specs are a run of their own, because one command may not take as long as all specs on a slow machine. */
+  private static final String DIAGNOSIS = "(scenes|verdict|undo|overview|journey|why).spec.ts";
+
   @Nested
   @Order(1)
   @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -53,7 +56,15 @@ final class ConsoleIT extends OnThreeNodes {
   @Order(2)
   final class Console extends ConsoleCases {
     Console() {
-      super(cluster, "--grep-invert=" + LOGIN);
+      super(cluster, "--grep-invert='" + LOGIN + "|" + DIAGNOSIS + "'");
+    }
+  }
+
+  @Nested
+  @Order(3)
+  final class Diagnosis extends ConsoleCases {
+    Diagnosis() {
+      super(cluster, "--grep='" + DIAGNOSIS + "'");
     }
   }
 }
