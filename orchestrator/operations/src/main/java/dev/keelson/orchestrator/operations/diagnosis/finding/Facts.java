@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.operations.diagnosis.finding;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -167,8 +166,8 @@ public final class Facts {
     }
     var secret = Secret.of(entry.tree());
     secret.editMetadata().removeAnnotations().removeManagedFields(); // kubectl apply copies the values there
-    secret.tree().withObjectProperty(Secret.DATA_FIELD).properties().stream()
-        .filter(value -> !value.getKey().equals(CERTIFICATE)).forEach(value -> value.setValue(TextNode.valueOf("")));
+    var data = secret.editData();
+    data.keySet().stream().filter(key -> !key.equals(CERTIFICATE)).toList().forEach(key -> data.put(key, new byte[0]));
     return type.view(secret.json());
   }
 
