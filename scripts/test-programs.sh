@@ -8,7 +8,7 @@ need_programs() {
       need_packages etcd:etcd-server etcdctl:etcd-client curl:curl jq:jq ps:procps cc:gcc /usr/include/stdio.h:libc6-dev \
         openssl:openssl busybox:busybox-static zstd:zstd
       need_as_root "${node_packages[@]:?}" crun:crun faketime:faketime wg:wireguard-tools \
-        wireguard-go:wireguard-go chromium:chromium
+        wireguard-go:wireguard-go chromium:chromium mkfs.xfs:xfsprogs
       need_kubectl
       skip_kubectl_dispatcher
       ;;
@@ -29,7 +29,7 @@ need_programs() {
       ((EUID != 0)) || need_docker
       ;;
     volumes)
-      need_as_root /lib/systemd/systemd:systemd /usr/lib/postgresql:postgresql setfattr:attr mkfs.xfs:xfsprogs
+      need_as_root /lib/systemd/systemd:systemd /usr/lib/postgresql:postgresql setfattr:attr
       need_seaweedfs
       ;;
     tutorials)
