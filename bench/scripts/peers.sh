@@ -18,7 +18,11 @@ with_peers() {
   done
   ! needs_load_program "$@" || add_load_program
   # Commands, such as growth, need neither etcd nor Kubernetes.
-  for word in "$@"; do [[ $word == --* && $word != --jmh ]] || return 0; done
+  if [[ " $* " == *' fleet '* ]]; then
+    [[ $* =~ --side=(other|both) && " $*" != *' --against='* ]] || return 0
+  else
+    for word in "$@"; do [[ $word == --* && $word != --jmh ]] || return 0; done
+  fi
   [[ " $*" == *' --etcd='* || " $*" == *' --against='* ]] || add_etcd
   [[ " $*" == *' --kubernetes='* ]] || add_kubernetes
 }

@@ -32,10 +32,9 @@ public final class Main {
       GrowthOptions.parse(words).run(report);
     } else if (words.contains("profile")) {
       ProfileOptions.parse(words).run().forEach(print);
-    } else if (words.contains("fleet")) {
-      print.accept(FleetOptions.parse(words).bench().run());
     } else {
-      var failed = Options.parse(words, report).run();
+      var failed = words.contains("fleet") ? FleetOptions.parse(words, report).run()
+          : Options.parse(words, report).run();
       if (!failed.isEmpty()) {
         report.progress().accept("bench: these parts failed: " + String.join(", ", failed));
         return 1;

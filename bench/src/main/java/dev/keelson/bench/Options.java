@@ -46,7 +46,8 @@ final class Options {
              bench growth [--quick] [--only=keys,watchers,objects,large] [--against=COMMIT|PRODUCT] [--rounds=N]
                           [--megabytes=N]
              bench profile [--only=NAME] [--seconds=N] [--kube-apiserver=PROGRAM]
-             bench fleet [--nodes=N] [--pods=N]
+             bench fleet [--nodes=N] [--pods=N | --only=idle] [--side=keelson|other|both] [--minutes=N]
+                         [--rest=SECONDS] [--against=COMMIT|PRODUCT]
              bench proxy [--services=N]
 
       Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 25 minutes.
@@ -71,7 +72,9 @@ final class Options {
         profile      Show where warmed-up members spend CPU time under the workload that --only names: a store
                      workload (default: put-1000), creates (Kubernetes API), pods (the rollout of fleet), or upstream
                      (the store under kube-apiserver).
-        fleet        Roll out Deployments on hollow nodes (default: 1,000 nodes and 10,000 pods).
+        fleet        Measure one server with many hollow nodes: at rest, during a rollout, while pods are replaced,
+                     and through a restart (default: 1,000 nodes and 10,000 pods). The other side is Kubernetes,
+                     or what --against names. A rollout creates no more pods after --minutes (default: 60).
         proxy        Measure Service updates on one node, compared with full rewrites as kube-proxy does them
                      (default: 10,000 Services).
 
@@ -87,7 +90,8 @@ final class Options {
         --seconds    Duration of a profile (default: 15).
         --idle       Seconds for which new members are idle before cold or idle measures them (default: 25).
         --warm-up    Seconds of warm-up for both sides together; the last pass is completed (default: 150).
-        --rest       Seconds of each measurement at rest, which begins after half that time (default: 40).
+        --rest       Seconds of each measurement at rest, which begins after half that time (default: 40;
+                     fleet: 108). Disk writes need ten minutes, because the log grows by a megabyte at a time.
         --nodes, --pods
                      Number of hollow nodes, and of pods in each of three rollouts (default: 300 and 3,000).
         --keelson    Path of the program keelson (default: the built one).
@@ -166,7 +170,7 @@ final class Options {
     return parts;
   }
 
-  private static Contestant upstream(Arguments arguments, Optional<Path> kubernetes)
+  static Contestant upstream(Arguments arguments, Optional<Path> kubernetes)
       throws IOException, InterruptedException {
     var etcd = Path.of(arguments.value("--etcd").orElse("/usr/bin/etcd"));
     var etcdctl = arguments.value("--etcdctl").map(Path::of).orElse(etcd.resolveSibling("etcdctl"));

@@ -46,7 +46,7 @@ record ProfileOptions(
       return bench.ofCreates();
     }
     if (workload.equals(PODS)) {
-      return bench.ofPods(FleetOptions.NODES, FleetOptions.PODS);
+      return bench.ofPods(FleetOptions.usual(program, under));
     }
     if (apiserver.isPresent()) {
       return bench.ofUpstream(new Peer("kube-apiserver", apiserver.get()));

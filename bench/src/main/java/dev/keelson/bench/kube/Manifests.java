@@ -17,9 +17,15 @@ final class Manifests {
   /** Also valid as a ReplicaSet. */
   static ObjectNode deployment(String name, int replicas) {
     return parse("""
-        {"metadata":{"name":"%1$s","namespace":"default"},"spec":{"replicas":%2$d,
+        {"metadata":{"name":"%1$s"},"spec":{"replicas":%2$d,
         "selector":{"matchLabels":{"app":"%1$s"}},"template":{"metadata":{"labels":{"app":"%1$s"}},"spec":{%3$s}}}}"""
         .formatted(name, replicas, CONTAINERS));
+  }
+
+  /** Of the pods of a {@link #deployment}. */
+  static ObjectNode service(String name) {
+    return parse("""
+        {"metadata":{"name":"%1$s"},"spec":{"selector":{"app":"%1$s"},"ports":[{"port":80}]}}""".formatted(name));
   }
 
   /** It tolerates a {@link #node} that is not ready. */

@@ -1,17 +1,23 @@
 package dev.keelson.bench.kube;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.time.Time;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
 
-/** Counts the existing, scheduled and running pods, and remembers the last change. Guarded by its own lock. */
+/** Counts the existing, scheduled and running pods. Guarded by its own lock. */
 final class PodCensus {
   private static final Duration PAUSE = Duration.ofMillis(5);
   private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
@@ -21,11 +27,10 @@ final class PodCensus {
   private final Map<String, State> states = new HashMap<>();
   private int bound;
   private int running;
-  private long firstBoundNanos;
-  private long lastBoundNanos;
+  private Optional<Histogram> starts = Optional.empty();
 
-  private record State(boolean bound, boolean running) {
-    static final State NEW = new State(false, false);
+  private record State(ObjectKey key, boolean bound, boolean running) {
+    static final State NEW = new State(ObjectKey.of(""), false, false);
   }
 
   PodCensus(Time time, Consumer<String> progress) {
@@ -45,28 +50,37 @@ final class PodCensus {
         states.remove(uid);
       }
       count(was, is);
+      if (is.running() && !was.running()) {
+        starts.ifPresent(times -> times.recordValue(ageNanos(pod)));
+      }
     });
   }
 
   private static State state(Pod pod) {
-    return new State(!pod.spec().nodeName().isEmpty(), pod.status().phase() == PodPhase.RUNNING);
+    return new State(ObjectKey.of(pod), !pod.spec().nodeName().isEmpty(), pod.status().phase() == PodPhase.RUNNING);
   }
 
   private void count(State was, State is) {
     running += (is.running() ? 1 : 0) - (was.running() ? 1 : 0);
     bound += (is.bound() ? 1 : 0) - (was.bound() ? 1 : 0);
-    if (is.bound() && !was.bound()) {
-      lastBoundNanos = time.monotonicNanos();
-      firstBoundNanos = bound == 1 ? lastBoundNanos : firstBoundNanos;
-    }
   }
 
-  /** How many found a node each second, from the first to the last. */
-  synchronized double boundPerSecond() {
-    return (bound - 1) / Math.max((lastBoundNanos - firstBoundNanos) / 1e9, 1e-9);
+  private static long ageNanos(Pod pod) {
+    var age = Duration.between(pod.metadata().creationTimestamp().orElseThrow(), SystemTime.CLOCK.instant());
+    return Math.max(0, age.toNanos());
   }
 
-  private synchronized String count() {
+  /** From now on, records the age of each pod that becomes Running, in nanoseconds. */
+  synchronized Histogram timeStarts() {
+    starts = Optional.of(new ConcurrentHistogram(3));
+    return starts.get();
+  }
+
+  synchronized List<ObjectKey> keys() {
+    return states.values().stream().map(State::key).toList();
+  }
+
+  synchronized String count() {
     return states.size() + " pods, " + bound + " bound, " + running + " running";
   }
 
@@ -74,11 +88,23 @@ final class PodCensus {
     return running == expected && states.size() == expected;
   }
 
+  private synchronized int running() {
+    return running;
+  }
+
   /** Waits until the expected number of pods runs, and no other pod exists; regularly prints the progress. */
   void await(int expected, Duration max) throws IOException, InterruptedException {
+    await(() -> isRunning(expected), expected, max);
+  }
+
+  void awaitAtLeast(int expected, Duration max) throws IOException, InterruptedException {
+    await(() -> running() >= expected, expected, max);
+  }
+
+  private void await(BooleanSupplier done, int expected, Duration max) throws IOException, InterruptedException {
     long deadline = time.monotonicNanos() + max.toNanos();
     long report = time.monotonicNanos() + BETWEEN_REPORTS.toNanos();
-    while (!isRunning(expected)) {
+    while (!done.getAsBoolean()) {
       if (time.monotonicNanos() > report) {
         progress.accept("  " + count());
         report += BETWEEN_REPORTS.toNanos();

@@ -1,14 +1,16 @@
 package dev.keelson.bench.peer;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.measure.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A process of hollow nodes; closing it ends it. */
 public final class HollowNodes implements AutoCloseable {
+  private static final Duration REGISTRATION_MAX = Duration.ofMinutes(10);
+
   private final MemberProcess process;
   private final Path log;
 
@@ -25,17 +27,12 @@ public final class HollowNodes implements AutoCloseable {
         "--kubeconfig=" + kubeconfig, "--events=false"), log, "all nodes are registered", time);
     var nodes = new HollowNodes(process, log);
     try {
-      process.awaitReady();
+      process.awaitReady(REGISTRATION_MAX);
       return nodes;
     } catch (IOException | InterruptedException failed) {
       process.kill();
       throw failed;
     }
-  }
-
-  public Usage usage() {
-    var reading = process.usage();
-    return new Usage(reading.cpuNanos(), reading.compilerNanos(), reading.pssBytes());
   }
 
   @Override

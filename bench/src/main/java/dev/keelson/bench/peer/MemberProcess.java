@@ -65,13 +65,17 @@ final class MemberProcess {
 
   /** How long it took from the start to the ready line. */
   Duration awaitReady() throws IOException, InterruptedException {
+    return awaitReady(READY_MAX);
+  }
+
+  Duration awaitReady(Duration max) throws IOException, InterruptedException {
     try {
-      return Duration.ofNanos(readyNanos.get(READY_MAX.toSeconds(), TimeUnit.SECONDS) - startedNanos);
+      return Duration.ofNanos(readyNanos.get(max.toSeconds(), TimeUnit.SECONDS) - startedNanos);
     } catch (ExecutionException e) {
       throw new IOException(command.getFirst() + " exited before it was ready; its output is in " + log, e);
     } catch (TimeoutException e) {
       throw new IOException(
-          command.getFirst() + " was not ready after " + READY_MAX.toSeconds() + " s; its output is in " + log, e);
+          command.getFirst() + " was not ready after " + max.toSeconds() + " s; its output is in " + log, e);
     }
   }
 

@@ -64,12 +64,10 @@ public final class ProfileBench {
     }
   }
 
-  /** Of one member that brings pods to hollow nodes, for the second time. */
-  public List<Table> ofPods(int nodes, int pods) throws IOException, InterruptedException {
+  /** Of one server that brings pods to hollow nodes. */
+  public List<Table> ofPods(FleetBench fleet) throws IOException, InterruptedException {
     var tables = new ArrayList<Table>();
-    var figures = new FleetBench(peer.program(), under, nodes, pods, time, progress)
-        .run((members, rollOut) -> tables.addAll(profile(members, rollOut)));
-    tables.addFirst(figures);
+    fleet.profile((members, rollOut) -> tables.addAll(profile(members, rollOut)));
     return tables;
   }
 

@@ -26,7 +26,7 @@ public record Table(List<String> head, List<List<String>> rows) {
 
   private int[] widths(List<List<String>> lines) {
     return IntStream.range(0, head.size())
-        .map(i -> lines.stream().mapToInt(l -> l.get(i).length()).max().orElse(0))
+        .map(i -> lines.stream().mapToInt(l -> Math.max(1, l.get(i).length())).max().orElse(0))
         .toArray();
   }
 

@@ -1,0 +1,54 @@
+package dev.keelson.bench.kube;
+
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The applications of a large cluster, in the proportions of Kubernetes' load test: a namespace has 3,000 pods, half
+ * of them in Deployments of 5, and a quarter each in Deployments of 30 and 250. Every second Deployment has a Service.
+ */
+final class FleetWorkload {
+  private static final int NAMESPACE_PODS = 3_000;
+  private static final int BLOCK_PODS = 1_000;
+  private static final int LARGE = 250;
+  private static final int MEDIUM = 30;
+  private static final int SMALL = 5;
+
+  private FleetWorkload() {}
+
+  /** One Deployment. The first of a namespace creates that too. */
+  record Application(String namespace, String name, int pods, boolean hasService, boolean isFirst) {
+    void create(ApiClient client) {
+      if (isFirst) {
+        var made = Namespace.empty();
+        made.editMetadata().setName(namespace);
+        client.create(Namespace.TYPE, "", made);
+      }
+      if (hasService) {
+        client.create(ResourceTypes.SERVICES, namespace, Manifests.service(name));
+      }
+      client.create(ResourceTypes.DEPLOYMENTS, namespace, Manifests.deployment(name, pods));
+    }
+  }
+
+  /** With exactly so many pods, in the order of their creation. */
+  static List<Application> of(int pods) {
+    var all = new ArrayList<Application>();
+    for (int made = 0; made < pods; made += all.getLast().pods()) {
+      int size = Math.min(size(made % BLOCK_PODS), pods - made);
+      all.add(new Application("fleet-" + made / NAMESPACE_PODS, "app-" + all.size(), size, all.size() % 2 == 0,
+          made % NAMESPACE_PODS == 0));
+    }
+    return all;
+  }
+
+  private static int size(int madeInBlock) {
+    if (madeInBlock == 0) {
+      return LARGE;
+    }
+    return madeInBlock + MEDIUM <= BLOCK_PODS / 2 ? MEDIUM : SMALL;
+  }
+}
