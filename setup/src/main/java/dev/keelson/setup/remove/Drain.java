@@ -26,6 +26,8 @@ final class Drain {
   private static final Duration POLL = Duration.ofMillis(500);
   /** An agent renews its lease every ten seconds. The node controller takes much longer to notice that it is dead. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+  /** A longer Lease is renewed less often, as in a large cluster. */
+  private static final int USUAL_LEASE_SECONDS = 40;
 
   private final ApiClient client;
   private final String node;
@@ -83,19 +85,24 @@ final class Drain {
     return client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node));
   }
 
+  static Duration silenceMax(int leaseSeconds) {
+    return leaseSeconds > USUAL_LEASE_SECONDS ? Duration.ofSeconds(leaseSeconds).minus(SILENCE_MAX) : SILENCE_MAX;
+  }
+
   /** The age of the lease alone proves nothing, because it is measured with the clocks of two machines. */
   private boolean isDead(boolean serverIsSilent) {
     var now = clock.instant();
-    var renewal = client.find(Lease.TYPE, new ObjectKey(LEASES, node))
-        .map(lease -> lease.spec().renewTimeText()).orElse("");
+    var lease = client.find(Lease.TYPE, new ObjectKey(LEASES, node)).orElse(Lease.ABSENT).spec();
+    var renewal = lease.renewTimeText();
+    var silenceMax = silenceMax(lease.leaseDurationSeconds().orElse(0));
     if (!renewal.equals(lastRenewal)) {
       lastRenewal = renewal;
       lastChange = now;
     }
     boolean unknown = client.find(Node.TYPE, ObjectKey.of(node)).flatMap(object -> object.status().condition("Ready"))
         .filter(ready -> !ready.status().equals("Unknown")).isEmpty();
-    return unknown || now.isAfter(lastChange.plus(SILENCE_MAX))
-        || (serverIsSilent && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(SILENCE_MAX)));
+    return unknown || now.isAfter(lastChange.plus(silenceMax))
+        || (serverIsSilent && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(silenceMax)));
   }
 
   private void evict(Pod pod, boolean force) {
