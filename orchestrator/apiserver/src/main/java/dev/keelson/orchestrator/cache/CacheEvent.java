@@ -37,6 +37,14 @@ final class CacheEvent {
     return revision;
   }
 
+  Optional<Entry> before() {
+    return before;
+  }
+
+  Optional<Entry> after() {
+    return after;
+  }
+
   /** Whether a watcher that has received everything up to {@code after} needs another revision for this event. */
   boolean isDeliveredBefore(long after) {
     return receivedRevision < after;

@@ -52,13 +52,18 @@ final class EventRing {
     bounds.set(new Bounds(new AtomicReferenceArray<>(Limits.RING_EVENTS_MIN), end, end, revision));
   }
 
-  /** The feed only. Events come in order of their revisions, but for those before the last {@link #begin}. */
-  void add(CacheEvent event) {
+  /**
+   * The feed only. Events come in order of their revisions, but for those before the last {@link #begin}.
+   *
+   * @param objects how many the resource has now
+   */
+  void add(CacheEvent event, int objects) {
+    long bytesMax = Math.max(Limits.RING_BYTES_MAX, objects * Limits.RING_BYTES_PER_OBJECT);
     Bounds now = bounds.get();
     long first = now.first();
     long floor = now.floor();
     bytes += event.bytes();
-    while (first < now.end() && (bytes > Limits.RING_BYTES_MAX || now.end() - first >= Limits.RING_EVENTS_MAX)) {
+    while (first < now.end() && (bytes > bytesMax || now.end() - first >= Limits.RING_EVENTS_MAX)) {
       CacheEvent oldest = take(now, first++);
       bytes -= oldest.bytes();
       floor = Math.max(floor, oldest.revision());

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.cache;
 
 import dev.keelson.orchestrator.cache.entry.Entries;
 import dev.keelson.orchestrator.cache.entry.Entry;
+import dev.keelson.orchestrator.cache.query.Selection;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.ObjectStore;
@@ -13,8 +14,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +44,7 @@ final class Feed implements AutoCloseable {
   private final EventRing ring = new EventRing(this::forgotten);
   private final Moments moments;
   private final AtomicInteger restores = new AtomicInteger();
-  private final Set<WatcherPosition> watchers = ConcurrentHashMap.newKeySet();
+  private final Watchers watchers = new Watchers();
   private final AtomicReference<@Nullable StoreWatch> watch = new AtomicReference<>();
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -101,6 +100,11 @@ final class Feed implements AutoCloseable {
     return deliveredRevision.get();
   }
 
+  /** @param restoresBefore {@link #restores} before anything was read for this watcher */
+  WatcherPosition position(Selection selection, long after, int restoresBefore) {
+    return new WatcherPosition(ring, watchers::offered, selection, after, restoresBefore);
+  }
+
   /** If this feed is closed at the same moment, the watch ends, and the client starts a new one. */
   void add(WatcherPosition watcher) {
     watchers.add(watcher);
@@ -130,7 +134,7 @@ final class Feed implements AutoCloseable {
   public void close() {
     closed.set(true);
     thread.interrupt();
-    watchers.forEach(WatcherPosition::close);
+    watchers.all().forEach(WatcherPosition::close);
   }
 
   private void run() {
@@ -208,7 +212,7 @@ final class Feed implements AutoCloseable {
     moments.clear();
     deliveredRevision.set(next.revision());
     int now = restores.incrementAndGet(); // last, so that it also ends the watches that began meanwhile
-    watchers.stream().filter(watcher -> watcher.isOutdated(now)).forEach(WatcherPosition::close);
+    watchers.all().filter(watcher -> watcher.isOutdated(now)).forEach(WatcherPosition::close);
   }
 
   /** Whoever wants to know of it now lists the object. */
@@ -302,10 +306,11 @@ final class Feed implements AutoCloseable {
   /** Watchers that are behind are woken too, and continue by themselves. */
   private void notifyWatchers() {
     List<CacheEvent> events = List.copyOf(pending);
-    events.forEach(ring::add);
+    int objects = present.now().orElseThrow().entries().size();
+    events.forEach(event -> ring.add(event, objects));
     deliveredRevision.set(revision());
     long number = ring.end() - events.size();
-    long concerned = watchers.stream().filter(watcher -> watcher.arrived(events, number)).count();
+    long concerned = watchers.offer(events, number);
     pending.clear();
     quietUntil = time.instant().plus(Limits.notifyInterval(concerned));
   }

@@ -27,6 +27,12 @@ final class Limits {
   /** The size of old versions that only the ring refers to. */
   static final long RING_BYTES_MAX = 16 << 20;
 
+  /**
+   * More for a resource with many objects. Their list takes long, and the watch that follows it needs all events since.
+   * Otherwise clients would list again for ever.
+   */
+  static final long RING_BYTES_PER_OBJECT = 1 << 10;
+
   /** What an event takes beside its object: itself, and the object's key and labels. */
   static final int EVENT_OVERHEAD_BYTES = 400;
 

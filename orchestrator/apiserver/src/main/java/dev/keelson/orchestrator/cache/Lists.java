@@ -81,7 +81,7 @@ final class Lists {
   }
 
   private Listing page(Moment moment, String from, int limit, Selection selection) {
-    Iterable<Entry> rest = moment.entries().from(from, selection.prefix());
+    Iterable<Entry> rest = selection.candidates(moment.entries(), from);
     if (limit == 0) {
       return Listing.whole(moment.revision(), selection.everything() ? rest : selected(rest, selection));
     }

@@ -18,6 +18,9 @@ final class QuietTime {
   /** Rounds of {@link CacheTimings#progressAgain}; a longer history means that the resource is not idle. */
   private static final int ROUNDS_MAX = 10;
 
+  /** The store reads its history of all resources for each, and at a server's start dozens of caches ask. */
+  private static final int REVISIONS_MAX = 10_000;
+
   private final ObjectStore store;
   private final Moment listed;
   private final CacheTimings cacheTimings;
@@ -39,6 +42,7 @@ final class QuietTime {
   }
 
   private long since(String prefix) throws InterruptedException {
+    since = Math.max(0, listed.revision() - REVISIONS_MAX);
     for (Entry entry : listed.entries()) {
       since = Math.max(since, entry.revision());
     }

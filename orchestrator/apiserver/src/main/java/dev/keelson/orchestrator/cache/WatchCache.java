@@ -145,7 +145,7 @@ public final class WatchCache implements AutoCloseable {
         throw CacheRefusals.watchTooNew(revision, head);
       }
     }
-    var position = new WatcherPosition(feed.ring(), selection, revision, restores);
+    var position = feed.position(selection, revision, restores);
     return checked(revision, new Watch(feed, position, time, query, Collections.emptyIterator(), Optional.empty()));
   }
 
@@ -153,9 +153,9 @@ public final class WatchCache implements AutoCloseable {
     Optional<WatchItem.Bookmark> end = announced
         ? Optional.of(new WatchItem.Bookmark(moment.revision(), true))
         : Optional.empty();
-    var position = new WatcherPosition(feed.ring(), selection, moment.revision(), restores);
+    var position = feed.position(selection, moment.revision(), restores);
     return checked(moment.revision(), new Watch(feed, position, time, query,
-        moment.entries().from(selection.prefix(), selection.prefix()).iterator(), end));
+        selection.candidates(moment.entries(), selection.prefix()).iterator(), end));
   }
 
   /** From now on the ring has all that the watch wants, or it is refused. */

@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * The position of a watcher in the ring, and where it waits for new events.
  *
- * <p>While the watcher reads, its own thread moves the position. While it waits, the thread of {@link Feed} moves it
- * past events that the watcher does not select, and wakes it for others. That keeps a thousand watchers of one object
- * each cheap. Guarded by the lock.
+ * <p>While the watcher reads, its own thread moves the position. While it waits, {@link Feed} offers it the events that
+ * may concern it. It wakes at the first that it selects, and skips all before that. Guarded by the lock.
  */
 final class WatcherPosition {
   private final EventRing ring;
+  private final LongSupplier offered;
   private final Selection selection;
   private final long after;
   private final int restores;
@@ -28,11 +29,13 @@ final class WatcherPosition {
   /**
    * Wants what {@code selection} takes, after the revision {@code after}.
    *
+   * @param offered see {@link Watchers#offered}
    * @param restores {@link Feed#restores} before anything was read for this watcher
    */
-  WatcherPosition(EventRing ring, Selection selection, long after, int restores) {
+  WatcherPosition(EventRing ring, LongSupplier offered, Selection selection, long after, int restores) {
     this.restores = restores;
     this.ring = ring;
+    this.offered = offered;
     this.selection = selection;
     this.after = after;
     this.next = ring.numberAfter(after);
@@ -83,6 +86,9 @@ final class WatcherPosition {
         nanosLeft = woken.awaitNanos(nanosLeft);
       }
     } finally {
+      if (asleep) {
+        next = Math.max(next, offered.getAsLong());
+      }
       asleep = false;
       lock.unlock();
     }
@@ -93,14 +99,13 @@ final class WatcherPosition {
    *
    * @return whether the watcher has something to do
    */
-  boolean arrived(List<CacheEvent> events, long number) {
+  boolean offer(List<CacheEvent> events, long number) {
     lock.lock();
     try {
-      while (asleep && next < number + events.size()) {
-        if (seen(events.get((int) (next - number))).isPresent()) {
+      for (long at = Math.max(next, number); asleep && at < number + events.size(); at++) {
+        if (seen(events.get((int) (at - number))).isPresent()) {
+          next = at;
           wake();
-        } else {
-          next++;
         }
       }
       return !asleep;
@@ -123,7 +128,7 @@ final class WatcherPosition {
   boolean isIdle() {
     lock.lock();
     try {
-      return asleep && next >= ring.end();
+      return asleep && Math.max(next, offered.getAsLong()) >= ring.end();
     } finally {
       lock.unlock();
     }

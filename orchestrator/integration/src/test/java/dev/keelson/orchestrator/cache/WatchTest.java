@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.cache.entry.FieldReader;
+import dev.keelson.orchestrator.cache.entry.IndexedValue;
 import dev.keelson.orchestrator.cache.query.ReadPoint;
 import dev.keelson.orchestrator.cache.query.Selection;
 import dev.keelson.orchestrator.cache.query.WatchQuery;
@@ -19,6 +20,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -182,6 +186,48 @@ class WatchTest {
     watch(false).close();
     cache.close();
     assertEquals(List.of(), watch(false).next());
+  }
+
+  private Selection named(String name, Set<String> looked) {
+    return Selection.of(PREFIX, entry -> {
+      looked.add(entry.name());
+      return entry.name().equals(name);
+    }).requiring(new IndexedValue(IndexedValue.NAME, name));
+  }
+
+  @Test
+  void a_waiting_watcher_of_one_value_is_not_shown_other_events_and_does_not_fall_behind() throws Exception {
+    put("a", "");
+    Set<String> looked = ConcurrentHashMap.newKeySet();
+    long revision = store.currentRevision();
+    Watch one = cache.watch(new WatchQuery(new WatchQuery.Start.After(revision), MINUTES, false), named("b", looked));
+    var received = new FutureTask<>(one::next);
+    Thread.ofVirtual().start(received);
+    while (!one.hasPassed(revision)) {
+      Thread.yield();
+    }
+    Watch all = watch(new WatchQuery.Start.After(revision), false);
+    for (int i = 0; i < 20; i++) {
+      put("a", "x".repeat(1 << 20)); // more than the ring holds
+      assertEquals(1, all.next().size());
+    }
+    put("b", "");
+    assertEquals("b", ((Change) received.get().getFirst()).object().name());
+    assertEquals(Set.of("b"), looked);
+  }
+
+  @Test
+  void a_large_resource_keeps_more_events_so_that_a_watch_can_follow_its_long_list() throws Exception {
+    for (int i = 0; i < 25_000; i++) {
+      put("small-" + i, "");
+    }
+    long listed = store.currentRevision();
+    Watch quick = watch(new WatchQuery.Start.After(listed), false);
+    for (int i = 0; i < 20; i++) {
+      put("a", "x".repeat(1 << 20));
+      assertEquals(1, quick.next().size());
+    }
+    assertEquals(listed + 1, watch(new WatchQuery.Start.After(listed), false).next().getFirst().revision());
   }
 
   private Watch watch(boolean bookmarks) {

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sorted, immutable collection of entries.
@@ -27,12 +28,12 @@ public final class Entries implements Iterable<Entry> {
   /** Behind any text. */
   private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
 
-  public static final Entries EMPTY = new Entries(new Entry[0][], 0);
+  public static final Entries EMPTY = new Entries(new Chunk[0], 0);
 
-  private final Entry[][] chunks;
+  private final Chunk[] chunks;
   private final int size;
 
-  private Entries(Entry[][] chunks, int size) {
+  private Entries(Chunk[] chunks, int size) {
     this.chunks = chunks;
     this.size = size;
   }
@@ -40,11 +41,11 @@ public final class Entries implements Iterable<Entry> {
   /** From entries that are in key order, each key once. */
   public static Entries of(List<Entry> sorted) {
     int full = CHUNK_MAX * 3 / 4; // space to grow
-    var chunks = new ArrayList<Entry[]>();
+    var chunks = new ArrayList<Chunk>();
     for (int at = 0; at < sorted.size(); at += full) {
-      chunks.add(sorted.subList(at, Math.min(sorted.size(), at + full)).toArray(Entry[]::new));
+      chunks.add(new Chunk(sorted.subList(at, Math.min(sorted.size(), at + full)).toArray(Entry[]::new)));
     }
-    return new Entries(chunks.toArray(Entry[][]::new), sorted.size());
+    return new Entries(chunks.toArray(Chunk[]::new), sorted.size());
   }
 
   public int size() {
@@ -53,54 +54,57 @@ public final class Entries implements Iterable<Entry> {
 
   public Optional<Entry> find(String key) {
     int chunk = chunkOf(key);
-    int at = chunk < 0 ? -1 : search(chunks[chunk], key);
-    return at < 0 ? Optional.empty() : Optional.of(chunks[chunk][at]);
+    int at = chunk < 0 ? -1 : search(chunks[chunk].entries, key);
+    return at < 0 ? Optional.empty() : Optional.of(chunks[chunk].entries[at]);
   }
 
   /** With {@code entry} in the place of whatever had its key. */
   public Entries with(Entry entry) {
     int chunk = Math.max(0, chunkOf(entry.key()));
     if (chunks.length == 0) {
-      return new Entries(new Entry[][] {{entry}}, 1);
+      return new Entries(new Chunk[] {new Chunk(new Entry[] {entry})}, 1);
     }
-    int at = search(chunks[chunk], entry.key());
+    int at = search(chunks[chunk].entries, entry.key());
     if (at >= 0) {
-      Entry[] copy = chunks[chunk].clone();
+      Entry[] copy = chunks[chunk].entries.clone();
       copy[at] = entry;
       return new Entries(replaced(chunk, 1, List.<Entry[]>of(copy)), size);
     }
-    Entry[] grown = inserted(chunks[chunk], -at - 1, entry);
+    Entry[] grown = inserted(chunks[chunk].entries, -at - 1, entry);
     List<Entry[]> pieces = grown.length > CHUNK_MAX ? halves(grown) : List.<Entry[]>of(grown);
     return new Entries(replaced(chunk, 1, pieces), size + 1);
   }
 
   public Entries without(String key) {
     int chunk = chunkOf(key);
-    int at = chunk < 0 ? -1 : search(chunks[chunk], key);
+    int at = chunk < 0 ? -1 : search(chunks[chunk].entries, key);
     if (at < 0) {
       return this;
     }
-    Entry[] shrunk = removed(chunks[chunk], at);
+    Entry[] shrunk = removed(chunks[chunk].entries, at);
     if (shrunk.length == 0) {
       return new Entries(replaced(chunk, 1, List.of()), size - 1);
     }
-    if (chunk + 1 < chunks.length && shrunk.length + chunks[chunk + 1].length <= CHUNK_JOINED_MAX) {
-      return new Entries(replaced(chunk, 2, List.<Entry[]>of(joined(shrunk, chunks[chunk + 1]))), size - 1);
+    if (chunk + 1 < chunks.length && shrunk.length + chunks[chunk + 1].entries.length <= CHUNK_JOINED_MAX) {
+      Entry[] both = joined(shrunk, chunks[chunk + 1].entries);
+      return new Entries(replaced(chunk, 2, List.<Entry[]>of(both)), size - 1);
     }
     return new Entries(replaced(chunk, 1, List.<Entry[]>of(shrunk)), size - 1);
   }
 
   @Override
   public Iterator<Entry> iterator() {
-    return new Walk(0, 0, "");
+    return new Walk(new Place(0, 0), "", null);
   }
 
   /** Those whose keys begin with {@code prefix}, from {@code key} on. */
   public Iterable<Entry> from(String key, String prefix) {
-    return () -> {
-      Place place = place(key);
-      return new Walk(place.chunk(), place.at(), prefix);
-    };
+    return () -> new Walk(place(key), prefix, null);
+  }
+
+  /** The same without nearly all that lack the value. */
+  public Iterable<Entry> from(String key, String prefix, IndexedValue wanted) {
+    return () -> new Walk(place(key), prefix, wanted);
   }
 
   /** How many keys begin with {@code prefix} and come at or after {@code key}. Does not look at each. */
@@ -109,10 +113,10 @@ public final class Entries implements Iterable<Entry> {
   }
 
   private record Place(int chunk, int at) {
-    long rank(Entry[][] chunks) {
+    long rank(Chunk[] chunks) {
       long rank = at;
       for (int i = 0; i < chunk; i++) {
-        rank += chunks[i].length;
+        rank += chunks[i].entries.length;
       }
       return rank;
     }
@@ -124,7 +128,7 @@ public final class Entries implements Iterable<Entry> {
     if (chunks.length == 0) {
       return new Place(0, 0);
     }
-    int at = search(chunks[chunk], key);
+    int at = search(chunks[chunk].entries, key);
     return new Place(chunk, at < 0 ? -at - 1 : at);
   }
 
@@ -135,7 +139,7 @@ public final class Entries implements Iterable<Entry> {
     int high = chunks.length - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
-      if (order.compare(chunks[middle][0].key(), key) <= 0) {
+      if (order.compare(chunks[middle].entries[0].key(), key) <= 0) {
         low = middle + 1;
       } else {
         high = middle - 1;
@@ -164,12 +168,12 @@ public final class Entries implements Iterable<Entry> {
     return -low - 1;
   }
 
-  private Entry[][] replaced(int from, int count, Collection<Entry[]> by) {
-    Entry[][] copy = new Entry[chunks.length - count + by.size()][];
+  private Chunk[] replaced(int from, int count, Collection<Entry[]> by) {
+    Chunk[] copy = new Chunk[chunks.length - count + by.size()];
     System.arraycopy(chunks, 0, copy, 0, from);
     int at = from;
     for (Entry[] chunk : by) {
-      copy[at++] = chunk;
+      copy[at++] = new Chunk(chunk);
     }
     System.arraycopy(chunks, from + count, copy, at, chunks.length - from - count);
     return copy;
@@ -201,19 +205,21 @@ public final class Entries implements Iterable<Entry> {
 
   private final class Walk implements Iterator<Entry> {
     private final String prefix;
+    private final @Nullable IndexedValue wanted;
     private int chunk;
     private int at;
 
-    Walk(int chunk, int at, String prefix) {
-      this.chunk = chunk;
-      this.at = at;
+    Walk(Place start, String prefix, @Nullable IndexedValue wanted) {
+      this.chunk = start.chunk();
+      this.at = start.at();
       this.prefix = prefix;
+      this.wanted = wanted;
       settle();
     }
 
     @Override
     public boolean hasNext() {
-      return chunk < chunks.length && chunks[chunk][at].key().startsWith(prefix);
+      return chunk < chunks.length && chunks[chunk].entries[at].key().startsWith(prefix);
     }
 
     @Override
@@ -221,15 +227,25 @@ public final class Entries implements Iterable<Entry> {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      Entry entry = chunks[chunk][at++];
+      Entry entry = chunks[chunk].entries[at++];
       settle();
       return entry;
     }
 
+    /** Moves to the next candidate, or to an entry behind the prefix. */
     private void settle() {
-      if (chunk < chunks.length && at == chunks[chunk].length) {
+      while (chunk < chunks.length) {
+        if (wanted != null) {
+          at = chunks[chunk].candidate(wanted, at);
+        }
+        if (at < chunks[chunk].entries.length) {
+          return;
+        }
         chunk++;
         at = 0;
+        if (!hasNext()) {
+          return;
+        }
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.endpoint.served;
 
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.entry.FieldReader;
+import dev.keelson.orchestrator.cache.entry.IndexedValue;
 import dev.keelson.orchestrator.cache.query.Selection;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.kind.BuiltInKind;
@@ -14,11 +15,13 @@ import dev.keelson.orchestrator.status.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Converts the namespace and selectors of a request to a selection of objects. */
 public final class Selections {
-  private static final String NAME = "metadata.name";
+  private static final String NAME = IndexedValue.NAME;
+  private static final String NODE_NAME = "spec.nodeName";
   private static final String NAMESPACE = "metadata.namespace";
 
   private Selections() {}
@@ -46,9 +49,19 @@ public final class Selections {
     var prefix = StoredObjects.prefix(served.stored());
     var scope = served.resource().namespaced() && !target.namespace().isEmpty()
         ? prefix + target.namespace() + "/" : prefix;
-    return labels.isEverything() && fields.isEverything()
-        ? Selection.all(scope)
-        : Selection.of(scope, accepts(served, labels, fields));
+    if (labels.isEverything() && fields.isEverything()) {
+      return Selection.all(scope);
+    }
+    var selection = Selection.of(scope, accepts(served, labels, fields));
+    return required(served, fields).map(selection::requiring).orElse(selection);
+  }
+
+  /** Nodes select by these, so there may be thousands of such lists and watches. */
+  private static Optional<IndexedValue> required(Served served, FieldSelector fields) {
+    return fields.terms().stream()
+        .filter(term -> term.equal()
+            && (term.field().equals(NAME) || (term.field().equals(NODE_NAME) && !served.isConverted())))
+        .map(term -> new IndexedValue(term.field(), term.value())).findFirst();
   }
 
   /** The old way to watch one object has its name in the path. */

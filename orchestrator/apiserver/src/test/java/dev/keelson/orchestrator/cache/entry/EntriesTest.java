@@ -14,6 +14,7 @@ import java.util.TreeMap;
 
 class EntriesTest {
   private static final int STEPS = 3_000;
+  private static final String NODE = "spec.nodeName";
 
   @Seeds(20)
   void they_are_as_a_tree_map_would_have_them(long seed) {
@@ -48,6 +49,13 @@ class EntriesTest {
         .takeWhile(entry -> entry.getKey().startsWith(prefix)).map(Map.Entry::getValue).toList();
     assertEquals(expected, list(entries.from(from, prefix)));
     assertEquals(expected.size(), entries.count(from, prefix));
+    // Node numbers of different frequency, and a value that no entry has.
+    for (var node : List.of("n0", "n3", "n9", "none")) {
+      assertEquals(expected.stream().filter(entry -> node.equals(entry.fields().get(NODE))).toList(),
+          list(entries.from(from, prefix, new IndexedValue(NODE, node))));
+    }
+    var name = new IndexedValue(IndexedValue.NAME, from.substring(prefix.length()));
+    assertEquals(Optional.ofNullable(model.get(from)).stream().toList(), list(entries.from(prefix, prefix, name)));
   }
 
   private static Entries bulk(Random random, int keys, NavigableMap<String, Entry> model) {
@@ -70,6 +78,6 @@ class EntriesTest {
   }
 
   private static Entry entry(String key, long revision) {
-    return new Entry(key, revision, new byte[0], 0, Map.of(), Map.of());
+    return new Entry(key, revision, new byte[0], 0, Map.of(), Map.of(NODE, "n" + Long.numberOfTrailingZeros(revision)));
   }
 }
