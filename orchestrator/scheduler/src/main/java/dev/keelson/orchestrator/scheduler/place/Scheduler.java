@@ -50,7 +50,7 @@ public final class Scheduler {
     var feasible = new ArrayList<NodeInfo>(enough);
     for (var i = 0; i < nodes.size() && feasible.size() < enough; i++) {
       var node = nodes.get((randomChoice.start() + i) % nodes.size());
-      var nominated = snapshot.nominatedOn(node.name());
+      var nominated = snapshot.nominated().isEmpty() ? List.<PodInfo>of() : snapshot.nominatedOn(node.name());
       var rejection = nominated.isEmpty()
           ? feasibility.rejection(node) : feasibility.rejection(node, pod, nominated);
       if (rejection.isPresent()) {

@@ -24,6 +24,8 @@ public final class ClusterState {
   /** Those with a node, also with one that is not here (any more), by uid. */
   private final Map<String, PodInfo> pods = new HashMap<>();
 
+  /** The pods of nodes that are not here, by node and uid. */
+  private final Map<String, Map<String, PodInfo>> orphans = new HashMap<>();
   /** Invariant: each is in {@code pods}. */
   private final Set<String> assumed = new HashSet<>();
 
@@ -54,9 +56,10 @@ public final class ClusterState {
   /** The informer may receive pods before their node. */
   private NodeInfo adopt(NodeInfo node) {
     var row = node;
-    for (var pod : pods.values()) {
-      row = pod.placement().node().equals(node.name()) ? row.plus(pod) : row;
+    for (var pod : orphans.getOrDefault(node.name(), Map.of()).values()) {
+      row = row.plus(pod);
     }
+    orphans.remove(node.name());
     opinionatedPods += row.opinionated().size();
     return row;
   }
@@ -64,6 +67,7 @@ public final class ClusterState {
   public void removeNode(String name) {
     var gone = nodes.remove(name);
     if (gone != null) {
+      gone.pods().forEach(pod -> replaceNode(name, pod, true));
       opinionatedPods -= gone.opinionated().size();
       ordinals = null;
     }
@@ -164,6 +168,13 @@ public final class ClusterState {
       var next = more ? row.plus(pod) : row.minus(pod);
       opinionatedPods += next.opinionated().size() - row.opinionated().size();
       replace(next);
+    } else if (more) {
+      orphans.computeIfAbsent(name, _ -> new HashMap<>()).put(pod.uid(), pod);
+    } else {
+      orphans.computeIfPresent(name, (_, others) -> {
+        others.remove(pod.uid());
+        return others.isEmpty() ? null : others;
+      });
     }
   }
 

@@ -18,6 +18,28 @@ public final class Tallies {
 
   /** How many entries were added; the oldest is overwritten. */
   private int asked;
+  /** The {@link #hash} of each label of each pod. */
+  private int @Nullable [] labels;
+
+  public static int hash(String namespace, String key, String value) {
+    return (namespace.hashCode() * 8_191 + key.hashCode()) * 524_287 + value.hashCode();
+  }
+
+  /** False if no pod has a label with this {@link #hash}. It visits the pods only once, whatever is asked. */
+  public boolean mayHave(int label, NodeInfo node) {
+    int[] known = labels;
+    if (known == null) {
+      known = node.pods().stream().map(PodInfo::id).flatMapToInt(id -> id.labels().entrySet().stream()
+          .mapToInt(each -> hash(id.namespace(), each.getKey(), each.getValue()))).toArray();
+      labels = known;
+    }
+    for (int each : known) {
+      if (each == label) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /**
    * The number that is known, or is counted now.

@@ -68,6 +68,19 @@ final class ClusterStateTest {
   }
 
   @Test
+  void a_node_that_returns_has_the_pods_that_remain() {
+    state.put(Given.node("n", "").facts());
+    var gone = Given.pod("gone", "cpu: 1", "").on("n");
+    state.put(gone);
+    state.put(Given.pod("stays", "cpu: 2", "").on("n"));
+    state.removeNode("n");
+    state.removePod(gone.uid());
+    state.put(Given.pod("stays", "cpu: 4", "").on("n"));
+    state.put(Given.node("n", "").facts());
+    assertEquals(4_000, row("n").requested().milliCpu());
+  }
+
+  @Test
   void zones_take_turns() {
     for (var node : List.of("a1:a", "a2:a", "a3:a", "b1:b", "c1:c")) {
       state.put(Given.node(node.substring(0, 2), "labels=topology.kubernetes.io/zone: " + node.charAt(3)).facts());

@@ -3,8 +3,11 @@ package dev.keelson.orchestrator.scheduler.plugin.topology;
 import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.SpreadRule;
+import dev.keelson.orchestrator.scheduler.snapshot.Tallies;
+import dev.keelson.orchestrator.selector.Operator;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Counts the pods that a selector matches. Within a namespace, that only depends on labels, and the pods of a workload
@@ -13,20 +16,34 @@ import java.util.Map;
 final class Counted {
   /** So few pods are counted as quickly as looked up. */
   private static final int WORTH_REMEMBERING_MIN = 4;
+  private static final Set<Operator> DEMANDING = Set.of(Operator.EQUALS, Operator.DOUBLE_EQUALS, Operator.IN);
 
   private final SpreadRule rule;
   private final String namespace;
   private final String kind;
+  /** Hashes of the labels that each matching pod has. In a large cluster, few nodes have such a pod. */
+  private final int[] required;
   private final IdentityHashMap<Map<String, String>, Boolean> byLabels = new IdentityHashMap<>();
 
   Counted(SpreadRule rule, PodInfo pod) {
     this.rule = rule;
     this.namespace = pod.id().namespace();
     this.kind = (namespace + " " + rule.selector()).intern();
+    this.required = rule.selector().stream().flatMap(selector -> selector.requirements().stream())
+        .filter(each -> each.values().size() == 1 && DEMANDING.contains(each.operator()))
+        .mapToInt(each -> Tallies.hash(namespace, each.key(), each.values().getFirst())).toArray();
   }
 
   int on(NodeInfo node) {
-    return node.pods().size() < WORTH_REMEMBERING_MIN ? count(node) : node.tallies().of(kind, node, this::count);
+    if (node.pods().size() < WORTH_REMEMBERING_MIN) {
+      return count(node);
+    }
+    for (int label : required) {
+      if (!node.tallies().mayHave(label, node)) {
+        return 0;
+      }
+    }
+    return node.tallies().of(kind, node, this::count);
   }
 
   private int count(NodeInfo node) {
