@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
+import dev.keelson.serving.memory.Headroom;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,6 +70,7 @@ final class ApiProgram {
   /** Serves until a signal or a fault ends the process. */
   int run(LogSettings log, StoreOpening opening) throws Exception {
     Logs.start(log.level(), log.outputs(), log.json());
+    Headroom.maintain();
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
     try {
       // A wrong flag is reported before the store has joined its cluster.

@@ -5,6 +5,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.serving.memory.Footprint;
+import dev.keelson.serving.memory.Headroom;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +34,7 @@ public final class ClientProgram {
   public static int run(String logLevel, Start start) throws Exception {
     Logs.start(logLevel, List.of("stderr"), true);
     Footprint.limit(Footprint.Profile.CLIENT);
+    Headroom.maintain();
     var parts = new Closer();
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(parts::close));
     try {
