@@ -46,11 +46,8 @@ final class InformedCluster implements ClusterObjects {
   public Optional<LabelSelector> siblings(PodInfo pod) {
     var id = pod.id();
     var requirements = new ArrayList<Requirement>();
-    for (var service : services.inNamespace(id.namespace())) {
-      var selector = service.spec().selector();
-      if (!selector.isEmpty() && isPartOf(selector, id.labels())) {
-        requirements.addAll(LabelSelector.ofLabels(selector).requirements());
-      }
+    for (var service : services.selecting(id.namespace(), id.labels())) {
+      requirements.addAll(LabelSelector.ofLabels(service.spec().selector()).requirements());
     }
     id.owner().flatMap(owner -> selectorOf(id.namespace(), owner))
         .ifPresent(selector -> requirements.addAll(selector.requirements()));
@@ -67,15 +64,6 @@ final class InformedCluster implements ClusterObjects {
           controllers.get(key).map(controller -> LabelSelector.ofLabels(controller.spec().selector()));
       default -> Optional.empty();
     };
-  }
-
-  private static boolean isPartOf(Map<String, String> selector, Map<String, String> labels) {
-    for (var wanted : selector.entrySet()) {
-      if (!wanted.getValue().equals(labels.get(wanted.getKey()))) {
-        return false;
-      }
-    }
-    return true;
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.pod.PodPhases;
-import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.core.v1.ObjectReference;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
@@ -26,18 +25,13 @@ final class Backends {
 
   /** Those with its labels, by name. */
   static List<Pod> selected(Service service, Lister<Pod> pods) {
-    var selector = LabelSelector.ofLabels(service.spec().selector());
-    return pods.inNamespace(service.namespace()).stream()
-        .filter(pod -> selector.matches(pod.metadata().labels()))
+    return pods.labelled(service.namespace(), service.spec().selector()).stream()
         .sorted(Comparator.comparing(Pod::name)).toList();
   }
 
   /** The services that have chosen the pod by its labels. */
   static Stream<ObjectKey> servicesOf(Pod pod, Lister<Service> services) {
-    var labels = pod.metadata().labels();
-    return services.inNamespace(pod.namespace()).stream()
-        .filter(service -> isSelecting(service)
-            && LabelSelector.ofLabels(service.spec().selector()).matches(labels))
+    return services.selecting(pod.namespace(), pod.metadata().labels()).stream().filter(Backends::isSelecting)
         .map(ObjectKey::of);
   }
 

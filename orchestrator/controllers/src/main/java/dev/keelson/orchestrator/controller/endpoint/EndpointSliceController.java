@@ -14,6 +14,8 @@ import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Maintains the EndpointSlices of services with a selector. */
@@ -31,6 +33,8 @@ public final class EndpointSliceController implements Controller {
   private final Lister<Node> nodes;
   private final ServiceHints hints;
   private final SliceWriter slices;
+  /** The Services whose hints depend on all nodes. */
+  private final Set<ObjectKey> automatic = ConcurrentHashMap.newKeySet();
 
   public EndpointSliceController(ControllerContext context) {
     this.services = context.informers().of(Service.TYPE);
@@ -47,7 +51,15 @@ public final class EndpointSliceController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(Service.TYPE);
+    sources.on(Service.TYPE, (before, after) -> {
+      var key = ObjectKey.of(after.or(() -> before).orElseThrow());
+      if (after.filter(ServiceHints::isAutomatic).isPresent()) {
+        automatic.add(key);
+      } else {
+        automatic.remove(key);
+      }
+      sources.wake(key);
+    });
     sources.on(Pod.TYPE, new PodListener(sources, services));
     sources.on(EndpointSlice.TYPE, slice -> slices.isManaged(slice)
         ? Stream.of(new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice))) : Stream.empty());
@@ -57,7 +69,7 @@ public final class EndpointSliceController implements Controller {
             .forEach(sources::wake);
       }
       if (!before.map(ZoneShares::traits).equals(after.map(ZoneShares::traits))) {
-        services.all().stream().filter(ServiceHints::isAutomatic).map(ObjectKey::of).forEach(sources::wake);
+        automatic.forEach(sources::wake);
       }
     });
   }

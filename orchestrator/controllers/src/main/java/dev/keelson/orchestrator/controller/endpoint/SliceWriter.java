@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 
 /** Reads and writes the slices of one controller. */
 final class SliceWriter {
@@ -26,8 +27,8 @@ final class SliceWriter {
 
   /** Those of a service; they may be old unless {@link #isUpToDate}. */
   List<EndpointSlice> of(ObjectKey service) {
-    return slices.inNamespace(service.namespace()).stream()
-        .filter(slice -> isManaged(slice) && serviceName(slice).equals(service.name())).toList();
+    return slices.labelled(service.namespace(),
+        Map.of(SliceForm.MANAGED_BY, controller, SliceForm.SERVICE_NAME, service.name()));
   }
 
   boolean isManaged(EndpointSlice slice) {

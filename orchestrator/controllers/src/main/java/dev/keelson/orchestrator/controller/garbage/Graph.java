@@ -98,7 +98,6 @@ final class Graph {
   /** Whether there is an object with this uid in another namespace. */
   boolean livesElsewhere(OwnerReference reference) {
     return resource(reference).map(resource -> followed.get(resource.type().toString())).stream()
-        .flatMap(known -> known.objects.all().stream()).map(ApiObject::of)
-        .anyMatch(object -> object.uid().equals(reference.uid()));
+        .anyMatch(known -> known.objects.hasUid(reference.uid()));
   }
 }

@@ -43,7 +43,7 @@ public final class NodeTtlController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     nodes.get(key).ifPresent(node -> {
       var now = node.annotation(ANNOTATION);
-      var wanted = String.valueOf(seconds(nodes.all().size(), now));
+      var wanted = String.valueOf(seconds(nodes.size(), now));
       if (!now.equals(wanted)) {
         var body = Node.empty();
         body.editMetadata().editAnnotations().put(ANNOTATION, wanted);

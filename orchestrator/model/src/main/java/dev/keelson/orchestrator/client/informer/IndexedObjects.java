@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.client.informer;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,19 +11,26 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.view.ListView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The objects of an informer with indexes by namespace, owner and node, guarded by one lock. */
+/** The objects of an informer with their indexes, guarded by one lock. */
 final class IndexedObjects implements Indexer {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<ObjectKey, Held> byKey = new HashMap<>();
   private final Map<String, Map<ObjectKey, Held>> byNamespace = new HashMap<>();
   private final Map<String, Map<ObjectKey, Held>> byOwner = new HashMap<>();
   private final Map<String, Map<ObjectKey, Held>> byNode = new HashMap<>();
+  private final LazyIndex byLabel = new LazyIndex(byKey, Labels::of, ObjectKey::namespace);
+  private final LazyIndex bySelector = new LazyIndex(byKey, Labels::selector, ObjectKey::namespace);
+  private final LazyIndex byUid = new LazyIndex(byKey, object -> Map.of("", ApiObject.of(object).uid()), _ -> "");
 
   /** Returns what was there. */
   Optional<ObjectNode> put(ObjectNode object) {
@@ -37,6 +46,7 @@ final class IndexedObjects implements Indexer {
       if (!node.isEmpty()) {
         byNode.computeIfAbsent(node, _ -> new HashMap<>()).put(key, held);
       }
+      changed(key, before, Optional.of(object));
       return before;
     } finally {
       lock.unlock();
@@ -52,10 +62,17 @@ final class IndexedObjects implements Indexer {
         take(byNamespace, key.namespace(), key);
         unlink(key, old);
       });
+      changed(key, before, Optional.empty());
       return before;
     } finally {
       lock.unlock();
     }
+  }
+
+  private void changed(ObjectKey key, Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    byLabel.changed(key, before, after);
+    bySelector.changed(key, before, after);
+    byUid.changed(key, before, after);
   }
 
   private static boolean isLinkedAlike(ObjectNode one, ObjectNode other) {
@@ -88,12 +105,40 @@ final class IndexedObjects implements Indexer {
 
   @Override
   public List<ObjectNode> all() {
-    return copy(byKey);
+    return locked(() -> objects(byKey));
   }
 
   @Override
   public List<ObjectNode> inNamespace(String namespace) {
     return of(byNamespace, namespace);
+  }
+
+  @Override
+  public int size() {
+    return locked(byKey::size);
+  }
+
+  @Override
+  public List<ObjectNode> labelled(String namespace, Map<String, String> labels) {
+    if (labels.isEmpty()) {
+      return inNamespace(namespace);
+    }
+    var candidates = locked(() -> objects(labels.entrySet().stream()
+        .map(label -> byLabel.find(namespace, label.getKey(), label.getValue()))
+        .min(Comparator.comparingInt(Set::size)).orElseThrow().stream()));
+    return candidates.stream().filter(object -> Labels.hasAll(object, labels)).toList();
+  }
+
+  @Override
+  public List<ObjectNode> selecting(String namespace, Map<String, String> labels) {
+    var candidates = locked(() -> objects(labels.entrySet().stream()
+        .flatMap(label -> bySelector.find(namespace, label.getKey(), label.getValue()).stream()).distinct()));
+    return candidates.stream().filter(service -> Labels.selects(service, labels)).toList();
+  }
+
+  @Override
+  public boolean hasUid(String uid) {
+    return locked(() -> !byUid.find("", "", uid).isEmpty());
   }
 
   @Override
@@ -127,21 +172,20 @@ final class IndexedObjects implements Indexer {
   }
 
   private List<ObjectNode> of(Map<String, Map<ObjectKey, Held>> index, String value) {
+    return locked(() -> objects(index.getOrDefault(value, Map.of())));
+  }
+
+  private <T> T locked(Supplier<T> read) {
     lock.lock();
     try {
-      return objects(index.getOrDefault(value, Map.of()));
+      return read.get();
     } finally {
       lock.unlock();
     }
   }
 
-  private List<ObjectNode> copy(Map<ObjectKey, Held> objects) {
-    lock.lock();
-    try {
-      return objects(objects);
-    } finally {
-      lock.unlock();
-    }
+  private List<ObjectNode> objects(Stream<ObjectKey> keys) {
+    return keys.map(key -> requireNonNull(byKey.get(key)).object()).toList();
   }
 
   private static List<ObjectNode> objects(Map<ObjectKey, Held> objects) {

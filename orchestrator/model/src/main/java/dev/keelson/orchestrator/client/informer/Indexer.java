@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,24 @@ public interface Indexer {
   List<ObjectNode> all();
 
   List<ObjectNode> inNamespace(String namespace);
+
+  default int size() {
+    return all().size();
+  }
+
+  /** Those of a namespace that have all these labels. Without an index, a walk over the namespace. */
+  default List<ObjectNode> labelled(String namespace, Map<String, String> labels) {
+    return inNamespace(namespace).stream().filter(object -> Labels.hasAll(object, labels)).toList();
+  }
+
+  /** The Services of a namespace whose selector is not empty, and matches these labels. */
+  default List<ObjectNode> selecting(String namespace, Map<String, String> labels) {
+    return inNamespace(namespace).stream().filter(service -> Labels.selects(service, labels)).toList();
+  }
+
+  default boolean hasUid(String uid) {
+    return all().stream().anyMatch(object -> ApiObject.of(object).uid().equals(uid));
+  }
 
   /** Those that the owner of this uid controls: with an owner reference whose {@code controller} is true. */
   List<ObjectNode> controlledBy(String ownerUid);

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
 
@@ -42,6 +43,20 @@ public final class Lister<T extends ApiObject> {
 
   public List<T> inNamespace(String namespace) {
     return new Views(indexer.inNamespace(namespace));
+  }
+
+  public int size() {
+    return indexer.size();
+  }
+
+  /** Those of a namespace that have all these labels. */
+  public List<T> labelled(String namespace, Map<String, String> labels) {
+    return new Views(indexer.labelled(namespace, labels));
+  }
+
+  /** The Services of a namespace whose selector is not empty, and matches these labels. */
+  public List<T> selecting(String namespace, Map<String, String> labels) {
+    return new Views(indexer.selecting(namespace, labels));
   }
 
   /** Those whose controller has this uid. */

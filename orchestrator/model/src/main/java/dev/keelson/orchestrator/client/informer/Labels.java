@@ -1,0 +1,37 @@
+package dev.keelson.orchestrator.client.informer;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.ApiObject;
+import java.util.Map;
+
+/** Matches the labels of objects with the selectors of Services. */
+final class Labels {
+  private Labels() {}
+
+  static Map<String, String> of(ObjectNode object) {
+    return ApiObject.of(object).metadata().labels();
+  }
+
+  static Map<String, String> selector(ObjectNode service) {
+    return Service.of(service).spec().selector();
+  }
+
+  static boolean hasAll(ObjectNode object, Map<String, String> wanted) {
+    return contains(of(object), wanted);
+  }
+
+  static boolean selects(ObjectNode service, Map<String, String> labels) {
+    var selector = selector(service);
+    return !selector.isEmpty() && contains(labels, selector);
+  }
+
+  private static boolean contains(Map<String, String> labels, Map<String, String> wanted) {
+    for (var label : wanted.entrySet()) {
+      if (!label.getValue().equals(labels.get(label.getKey()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
