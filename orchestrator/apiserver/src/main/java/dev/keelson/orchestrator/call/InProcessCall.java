@@ -9,6 +9,9 @@ public interface InProcessCall extends HttpCall {
   /** The client does not change the document, and the server must not change it any more. */
   void respond(int code, ObjectNode document);
 
+  /** Whether a list may consist of the cache's frozen trees, which lack their managedFields. */
+  boolean takesSharedTrees();
+
   /** Responds to a watch. The client reads the changes on its own thread, and closes them. */
   void respond(ChangeStream changes);
 }

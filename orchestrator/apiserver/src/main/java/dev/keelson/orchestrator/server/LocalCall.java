@@ -59,6 +59,11 @@ final class LocalCall implements InProcessCall {
   }
 
   @Override
+  public boolean takesSharedTrees() {
+    return request.takesSharedTrees();
+  }
+
+  @Override
   public String method() {
     return request.method();
   }

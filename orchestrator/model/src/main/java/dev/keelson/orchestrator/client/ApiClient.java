@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A client for the Kubernetes API. Calls block, so callers are virtual threads; any number of them at a time.
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
  * respond.
  */
 public interface ApiClient {
+  /** The query parameter of {@link #updateInBatch}. Other servers ignore it. */
+  String IN_BATCH = "keelsonBatch";
+
   ObjectNode get(ResourceType type, ObjectKey key);
 
   default <T extends ApiObject> T get(ObjectType<T> type, ObjectKey key) {
@@ -55,6 +59,18 @@ public interface ApiClient {
     return page;
   }
 
+  /**
+   * The same for a cache. A server in this process hands over its own frozen trees, which lack their managedFields.
+   *
+   * @param toCached returns a frozen tree; may change its argument unless that is frozen
+   */
+  default ObjectPage listForCache(ResourceType type, Selection selection, UnaryOperator<ObjectNode> toCached) {
+    return list(type, selection, object -> {
+      var cached = toCached.apply(object);
+      object.removeAll().setAll(cached);
+    });
+  }
+
   default <T extends ApiObject> List<T> list(ObjectType<T> type, Selection selection) {
     return type.views(list(ResourceType.of(type), selection).items());
   }
@@ -79,6 +95,11 @@ public interface ApiClient {
 
   default <T extends ApiObject> T update(ObjectType<T> type, T object) {
     return type.view(update(ResourceType.of(type), object.tree()));
+  }
+
+  /** As {@link #update}, but a Keelson server may hold it for a quarter of a second, to store it with others. */
+  default <T extends ApiObject> T updateInBatch(ObjectType<T> type, T object) {
+    return update(type, object);
   }
 
   /** As {@link #update}, of the status alone. */

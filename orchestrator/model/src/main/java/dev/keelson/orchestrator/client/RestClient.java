@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.Transport.Answer;
 import dev.keelson.orchestrator.client.Transport.Request;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.meta.v1.ListMeta;
 import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.Trees;
@@ -18,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** An {@link ApiClient} that sends JSON over any transport. */
 public final class RestClient implements ApiClient {
@@ -58,26 +62,45 @@ public final class RestClient implements ApiClient {
 
   @Override
   public ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
+    return pages(type, selection, Request::get, object -> {
+      trimming.accept(object);
+      return object;
+    });
+  }
+
+  @Override
+  public ObjectPage listForCache(ResourceType type, Selection selection, UnaryOperator<ObjectNode> toCached) {
+    return pages(type, selection, Request::getShared, toCached);
+  }
+
+  private ObjectPage pages(
+      ResourceType type, Selection selection, Function<String, Request> get, UnaryOperator<ObjectNode> toKept) {
     var items = new ArrayList<ObjectNode>();
     var token = "";
     // All others fit into one page in most clusters, and further ones cost the server more.
     long limit = type.plural().equals("customresourcedefinitions") ? FIRST_DEFINITIONS : PAGE_OBJECTS_MAX;
     while (true) {
-      var answer = transport.send(Request.get(type.path(selection.namespace()) + "?limit=" + limit
-          + (token.isEmpty() ? "" : "&continue=" + encode(token)) + selectors(selection)));
-      var page = object(answer);
+      var request = get.apply(type.path(selection.namespace()) + "?limit=" + limit
+          + (token.isEmpty() ? "" : "&continue=" + encode(token)) + selectors(selection));
+      var answer = transport.send(request);
+      var shared = answer.document().filter(list -> request.takesSharedTrees() && isShared(list));
+      var page = shared.orElseGet(() -> object(answer));
       for (var item : page.path("items")) {
-        var object = typed(type, (ObjectNode) item);
-        trimming.accept(object);
-        items.add(object);
+        items.add(toKept.apply(shared.isPresent() ? (ObjectNode) item : typed(type, (ObjectNode) item)));
       }
       var metadata = ListMeta.of(page.path("metadata"));
       token = metadata.continueValue();
       if (token.isEmpty()) {
         return new ObjectPage(items, metadata.resourceVersion());
       }
-      limit = Math.clamp(PAGE_BYTES * page.path("items").size() / answer.body().length, 1, PAGE_OBJECTS_MAX);
+      if (shared.isEmpty()) {
+        limit = Math.clamp(PAGE_BYTES * page.path("items").size() / answer.body().length, 1, PAGE_OBJECTS_MAX);
+      }
     }
+  }
+
+  private static boolean isShared(ObjectNode list) {
+    return FrozenTrees.isFrozen(list.path("items").path(0));
   }
 
   @Override
@@ -88,6 +111,13 @@ public final class RestClient implements ApiClient {
   @Override
   public ObjectNode update(ResourceType type, ObjectNode object) {
     return send(new Request("PUT", type.path(ObjectKey.of(object)), JSON_TYPE, bytes(typed(type, object))));
+  }
+
+  @Override
+  public <T extends ApiObject> T updateInBatch(ObjectType<T> type, T object) {
+    var resource = ResourceType.of(type);
+    var target = resource.path(ObjectKey.of(object)) + "?" + IN_BATCH + "=true";
+    return type.view(send(new Request("PUT", target, JSON_TYPE, bytes(typed(resource, object.tree())))));
   }
 
   @Override

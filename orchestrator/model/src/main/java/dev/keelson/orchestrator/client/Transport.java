@@ -15,6 +15,7 @@ public interface Transport {
     private final String target;
     private final String contentType;
     private final byte[] body;
+    private final boolean takesSharedTrees;
 
     /**
      * A request with a body, which it takes over.
@@ -23,6 +24,11 @@ public interface Transport {
      * @param contentType of the body; empty for none
      */
     public Request(String method, String target, String contentType, byte[] body) {
+      this(method, target, contentType, body, false);
+    }
+
+    private Request(String method, String target, String contentType, byte[] body, boolean takesSharedTrees) {
+      this.takesSharedTrees = takesSharedTrees;
       this.method = method;
       this.target = target;
       this.contentType = contentType;
@@ -31,6 +37,15 @@ public interface Transport {
 
     static Request get(String target) {
       return new Request("GET", target, "", EMPTY);
+    }
+
+    static Request getShared(String target) {
+      return new Request("GET", target, "", EMPTY, true);
+    }
+
+    /** Whether a server in this process may list the frozen trees of its cache, without their managedFields. */
+    public boolean takesSharedTrees() {
+      return takesSharedTrees;
     }
 
     public String method() {

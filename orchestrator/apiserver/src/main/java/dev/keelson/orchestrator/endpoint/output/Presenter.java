@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.query.Listing;
 import dev.keelson.orchestrator.call.ApiCall;
+import dev.keelson.orchestrator.call.InProcessCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.kind.BuiltInKind;
 import dev.keelson.orchestrator.object.Metadata;
@@ -73,6 +74,12 @@ public final class Presenter {
     if (isPlain(acceptance, served)) {
       if (AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
         audit(call, served, listing);
+      } else if (call.http() instanceof InProcessCall local && local.takesSharedTrees()) {
+        var list = (ObjectNode) list(call, served, Form.WHOLE, metadata(listing), List.of());
+        var items = list.putArray("items");
+        listing.items().forEach(entry -> items.add(entry.shared()));
+        call.reply(200, list);
+        return;
       }
       stream(call, served, acceptance, listing);
       return;

@@ -138,7 +138,7 @@ public final class Informer implements AutoCloseable {
         relist(refused);
       } catch (Unreachable broken) {
         LOG.debug("{}: {}", type, broken.getMessage());
-        boolean soon = !version.isEmpty() && objects.keys().size() <= RECONNECT_OBJECTS_MAX;
+        boolean soon = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
         // The store may be restored meanwhile and pass this version again, so that no server could tell.
         version = "";
         pause(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
@@ -177,7 +177,7 @@ public final class Informer implements AutoCloseable {
   }
 
   private void list() {
-    var page = client.list(type, selection, this::compact);
+    var page = client.listForCache(type, selection, this::compact);
     var gone = new HashSet<>(objects.keys());
     for (var object : page.items()) {
       gone.remove(ObjectKey.of(object));
@@ -232,10 +232,13 @@ public final class Informer implements AutoCloseable {
     return FrozenTrees.freeze(own);
   }
 
-  /** Freezes the parts of a listed object before the next page is read. An ordinary tree takes ten times its bytes. */
-  private void compact(ObjectNode object) {
+  /** Freezes a listed object before the next page is read. An ordinary tree takes ten times its bytes. */
+  private ObjectNode compact(ObjectNode object) {
+    if (FrozenTrees.isFrozen(object)) {
+      return trimmed(object);
+    }
     trim(object);
-    object.setAll(FrozenTrees.freeze(object));
+    return FrozenTrees.freeze(object);
   }
 
   /** Nobody here reads who wrote which field, and that is often half of an object. */

@@ -45,7 +45,7 @@ final class InformerTest {
     var end = new CountDownLatch(1);
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, _) -> {
-          if (method.getName().equals("list")) {
+          if (method.getName().equals("listForCache")) {
             return pages.remove();
           }
           if (!pages.isEmpty()) {
@@ -79,7 +79,7 @@ final class InformerTest {
   private static long jitterMillisAfterBrokenWatch(int objects) throws InterruptedException {
     var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, _) -> {
-          if (!method.getName().equals("list")) {
+          if (!method.getName().equals("listForCache")) {
             throw new Unreachable("connection reset", new IOException());
           }
           return new ObjectPage(
@@ -124,7 +124,7 @@ final class InformerTest {
   void a_listener_that_fails_keeps_nothing_from_the_others() throws InterruptedException {
     var changes = new LinkedBlockingQueue<ChangeEvent>();
     var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
-        (_, method, _) -> method.getName().equals("list") ? page("a", "1") : new ChangeStream() {
+        (_, method, _) -> method.getName().equals("listForCache") ? page("a", "1") : new ChangeStream() {
           @Override
           public Optional<ChangeEvent> next() {
             try {
@@ -157,7 +157,7 @@ final class InformerTest {
     var pages = new ConcurrentLinkedQueue<>(List.of(page("a", "1"), page("a", "2")));
     var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, _) -> {
-          if (method.getName().equals("list")) {
+          if (method.getName().equals("listForCache")) {
             return pages.size() > 1 ? pages.remove() : pages.element();
           }
           throw new Refusal(Reason.NOT_FOUND, "default backend - 404");
@@ -206,7 +206,7 @@ final class InformerTest {
     var pages = new ConcurrentLinkedQueue<>(List.of(page("a", "1"), restored));
     var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, _) -> {
-          if (method.getName().equals("list")) {
+          if (method.getName().equals("listForCache")) {
             return pages.size() > 1 ? pages.remove() : pages.element();
           }
           throw new Unreachable("connection refused", new IOException());
@@ -227,7 +227,7 @@ final class InformerTest {
     var begun = new LinkedBlockingQueue<Long>();
     var server = (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, _) -> {
-          if (method.getName().equals("list")) {
+          if (method.getName().equals("listForCache")) {
             return page("a", "1");
           }
           begun.add(System.nanoTime());
@@ -251,7 +251,7 @@ final class InformerTest {
   /** A server with one pod, where nothing happens until the watch is closed. */
   private static ApiClient calm() {
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
-        (_, method, _) -> method.getName().equals("list") ? page("a", "1") : new ChangeStream() {
+        (_, method, _) -> method.getName().equals("listForCache") ? page("a", "1") : new ChangeStream() {
           private final CountDownLatch closed = new CountDownLatch(1);
 
           @Override
