@@ -47,7 +47,7 @@ public final class HollowCluster implements AutoCloseable {
     var cluster = new HollowCluster();
     var infos = IntStream.rangeClosed(1, settings.nodes()).mapToObj(number -> info(settings, number)).toList();
     var fleet = cluster.fleet(client, settings, infos, clock, random, fault);
-    var heartbeats = cluster.add(Heartbeats.start(client, infos, settings.inFlightMax() / 2, clock, random));
+    var heartbeats = cluster.add(Heartbeats.start(client, infos, settings.inFlightMax(), clock, random));
     heartbeats.awaitRegistered();
     var nodes = cluster.add(TypedInformer.start(client, Node.TYPE, new Selection("", LABEL, ""), random));
     nodes.listen((_, after) -> fleet.loop().post(() -> fleet.fleet().nodeChanged(after)));

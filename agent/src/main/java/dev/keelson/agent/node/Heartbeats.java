@@ -15,8 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,23 +30,26 @@ import org.slf4j.LoggerFactory;
 public final class Heartbeats implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
 
-  /** A quarter of a lease, as kubelet. */
-  static final Duration PERIOD = Duration.ofSeconds(NodeKeeper.LEASE_SECONDS / 4);
-
   /** Short, so that a node is Ready within seconds after an outage, also if it has to try several servers. */
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(3));
 
   private final Map<String, NodeKeeper> keepers = new LinkedHashMap<>();
+  private final Queue<String> unregistered;
   private final WorkQueue<String> due;
   private final List<Thread> workers = new ArrayList<>();
   private final CountDownLatch registered;
+  /** As the informer of nodes has counted them. */
+  private final AtomicInteger clusterNodes = new AtomicInteger();
+  private final InstantSource clock;
   private final RandomGenerator random;
 
   private Heartbeats(ApiClient client, List<LiveNode> nodes, Registration registration, LeaseWriter writer,
       InstantSource clock, RandomGenerator random) {
     nodes.forEach(node -> keepers.put(node.info().name(), new NodeKeeper(client, node, registration, writer, clock)));
+    this.unregistered = new ConcurrentLinkedQueue<>(keepers.keySet());
     this.due = new WorkQueue<>(clock, BACKOFF);
     this.registered = new CountDownLatch(nodes.size());
+    this.clock = clock;
     this.random = random;
   }
 
@@ -68,12 +73,17 @@ public final class Heartbeats implements AutoCloseable {
   private static Heartbeats startAll(ApiClient client, List<LiveNode> nodes, Registration registration,
       LeaseWriter writer, int inFlightMax, InstantSource clock, RandomGenerator random) {
     var heartbeats = new Heartbeats(client, nodes, registration, writer, clock, random);
-    nodes.forEach(node -> heartbeats.due.add(node.info().name()));
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
+      heartbeats.registerNext();
       heartbeats.workers.add(Worker.thread("heartbeats-" + i, heartbeats::work));
     }
     heartbeats.workers.forEach(Thread::start);
     return heartbeats;
+  }
+
+  /** Nodes enter the queue one by one, so that the heartbeats of the first need not wait until thousands exist. */
+  private void registerNext() {
+    Optional.ofNullable(unregistered.poll()).ifPresent(due::add);
   }
 
   /** Waits until every node has been written once. */
@@ -97,6 +107,8 @@ public final class Heartbeats implements AutoCloseable {
 
   /** For an informer of nodes: reports at once when one of these was created, deleted, resized or declared lost. */
   public void nodeChanged(Optional<Node> before, Optional<Node> after) {
+    clusterNodes.addAndGet((after.isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0));
+    after.or(() -> before).map(node -> keepers.get(node.name())).ifPresent(NodeKeeper::nodeChanged);
     after.or(() -> before).map(Node::name).filter(keepers::containsKey)
         .filter(_ -> !before.map(Heartbeats::capacity).equals(after.map(Heartbeats::capacity))
             || (after.filter(Machines::isLost).isPresent() && before.filter(Machines::isLost).isEmpty()))
@@ -124,10 +136,12 @@ public final class Heartbeats implements AutoCloseable {
     }
     boolean first = !keeper.isRegistered();
     try {
-      keeper.reportDue();
+      var pace = new HeartbeatPace(Math.max(keepers.size(), clusterNodes.get()));
+      keeper.reportDue(pace);
       due.forget(name);
-      // The first period differs between nodes; otherwise all would write in the same second.
-      due.addAfter(name, first ? Duration.ofMillis(random.nextLong(PERIOD.toMillis())) : PERIOD);
+      // In a small cluster, the first period differs between nodes, as with kubelets.
+      due.addAfter(name, first && !pace.isLarge() ? Duration.ofMillis(random.nextLong(pace.period().toMillis()))
+          : pace.untilNext(name, clock.instant()));
       if (first && keeper.isRegistered()) {
         registered.countDown();
       }
@@ -139,6 +153,9 @@ public final class Heartbeats implements AutoCloseable {
       due.addAfterFailure(name);
     } finally {
       due.done(name);
+      if (first) {
+        registerNext();
+      }
     }
   }
 

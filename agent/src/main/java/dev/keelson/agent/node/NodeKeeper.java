@@ -12,27 +12,26 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
 import dev.keelson.orchestrator.types.core.v1.NodeStatus;
 import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
+import dev.keelson.orchestrator.types.meta.v1.ManagedFieldsEntry;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one node's objects to the API. Used by one thread at a time, except for {@link #renewIfPresent}. */
+/** Writes one node's objects to the API. One thread at a time, unless a method says otherwise. */
 final class NodeKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(NodeKeeper.class);
 
   /** Leases of nodes are here. */
   static final String LEASE_NAMESPACE = "kube-node-lease";
 
-  /** After so long without renewal a node is held for dead (kubelet's nodeLeaseDurationSeconds). */
-  static final int LEASE_SECONDS = 40;
-
-  /** Without a change the status is reported that often (kubelet's nodeStatusReportFrequency). */
-  static final Duration REPORT_PERIOD = Duration.ofMinutes(5);
+  /** A renewal that is later than this may have been missed by the node controller. */
+  private static final Duration LATE = Duration.ofSeconds(10);
 
   private final ApiClient client;
   private final LiveNode live;
@@ -42,6 +41,9 @@ final class NodeKeeper {
   private final Registration registration;
   private final LeaseWriter writer;
   private Optional<Lease> lease = Optional.empty();
+  private volatile HeartbeatPace pace = HeartbeatPace.SMALL;
+  /** Whether an informer has seen a change of the Node since it was last read. */
+  private volatile boolean changed;
   private volatile boolean present;
   private volatile String uid = "";
   /** Of the Node when it was last read. */
@@ -49,6 +51,9 @@ final class NodeKeeper {
 
   private boolean registered;
   private boolean deleted;
+  /** Whether the last comparison with the Node has succeeded, and the devices that it was made with. */
+  private boolean compared;
+  private Map<String, DeviceCount> devices = Map.of();
   private Instant renewed = Instant.EPOCH;
   private Instant reported = Instant.EPOCH;
   private Optional<NodeReading> newest = Optional.empty();
@@ -67,8 +72,14 @@ final class NodeKeeper {
     return registered;
   }
 
+  /** Any thread. */
+  void nodeChanged() {
+    changed = true;
+  }
+
   /** Whatever is due: registration, the lease, the status. */
-  void reportDue() {
+  void reportDue(HeartbeatPace current) {
+    pace = current;
     if (uid.isEmpty()) {
       if (registration.isRemoved()) {
         return;
@@ -83,10 +94,10 @@ final class NodeKeeper {
       }
     } catch (Refusal refused) {
       // A webhook that is down refuses the status, never the lease, and the lease keeps the node ready.
-      renew();
+      renew(false);
       throw refused;
     }
-    renew();
+    renew(registered && pace.isLarge());
     renewed = clock.instant();
     registered = true;
   }
@@ -159,16 +170,26 @@ final class NodeKeeper {
   private boolean report() {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
-    boolean due = newest.filter(nodeReading::equals).isEmpty() || !now.isBefore(reported.plus(REPORT_PERIOD));
-    // Thousands of hollow nodes would double their requests, so they compare only if they may have been missed.
-    if (!due && live.isHollow() && now.isBefore(renewed.plusSeconds(LEASE_SECONDS / 2))) {
+    boolean due = newest.filter(nodeReading::equals).isEmpty() || !now.isBefore(reported.plus(pace.statusPeriod()));
+    if (!due && !mayDiffer(now)) {
       return true;
     }
+    changed = false;
+    compared = false;
+    devices = Map.copyOf(live.devices().get());
     var node = find();
     node.map(Node::status).filter(stored -> due || differs(stored, nodeReading))
         .ifPresent(stored -> write(stored, nodeReading, now));
     node.filter(RestoreNotice::isUnclaimed).ifPresent(_ -> new RestoreNotice(client).claim(live.info().name()));
+    compared = node.isPresent();
     return node.isPresent();
+  }
+
+  /** To read the Node at each heartbeat doubles the requests, so in large numbers nodes do so only with a reason. */
+  private boolean mayDiffer(Instant now) {
+    boolean late = !now.isBefore(renewed.plus(pace.period()).plus(LATE));
+    return late || (!live.isHollow()
+        && (!pace.isLarge() || changed || !compared || !live.devices().get().equals(devices)));
   }
 
   /** As with kubelet, a node that was deleted stays away until its agent is restarted. */
@@ -205,7 +226,7 @@ final class NodeKeeper {
 
   private void write(NodeStatus stored, NodeReading nodeReading, Instant now) {
     times.recall(stored.conditions());
-    var changed = times.note(nodeReading.conditions(), now);
+    var transitions = times.note(nodeReading.conditions(), now);
     var status = status(nodeReading, now);
     // Merged by their type, addresses of two IP families would become one.
     status.editAddresses().add(NodeAddress.of(JsonNodeFactory.instance.objectNode().put("$patch", "replace")));
@@ -216,7 +237,7 @@ final class NodeKeeper {
     }
     var body = Node.empty().setStatus(status);
     client.patch(Node.TYPE, ObjectKey.of(live.info().name()), Patch.strategic(body).status());
-    events.changed(changed);
+    events.changed(transitions);
     reported = now;
     newest = Optional.of(nodeReading);
   }
@@ -225,19 +246,20 @@ final class NodeKeeper {
     return NodeReport.status(live, nodeReading.images(), times.written(nodeReading.conditions(), now));
   }
 
-  /** Does not wait for a report of the status, which a webhook or a disk may hold up. */
+  /** Any thread. Does not wait for a report of the status, which a webhook or a disk may hold up. */
   void renewIfPresent() {
     if (present) {
-      renew();
+      renew(false);
     }
   }
 
-  private synchronized void renew() {
+  private synchronized void renew(boolean inBatch) {
     boolean cached = lease.isPresent();
     try {
       var next = lease.isPresent() ? lease.get() : client.get(
           Lease.TYPE, new ObjectKey(LEASE_NAMESPACE, live.info().name()));
-      lease = Optional.of(writer.write(held(next), renewal -> client.update(Lease.TYPE, renewal)));
+      lease = Optional.of(writer.write(held(next), renewal ->
+          inBatch ? client.updateInBatch(Lease.TYPE, renewal) : client.update(Lease.TYPE, renewal)));
     } catch (Refusal refused) {
       lease = Optional.empty();
       if (refused.reason() == Reason.NOT_FOUND) {
@@ -245,7 +267,7 @@ final class NodeKeeper {
       } else if (refused.reason() != Reason.CONFLICT) {
         throw refused;
       } else if (cached) {
-        renew(); // The answer to the last renewal was lost, or the store was restored.
+        renew(inBatch); // The answer to the last renewal was lost, or the store was restored.
       }
     }
   }
@@ -259,8 +281,12 @@ final class NodeKeeper {
   }
 
   private Lease held(Lease next) {
-    next.editSpec().setHolderIdentity(live.info().name()).setLeaseDurationSeconds(LEASE_SECONDS)
+    next.editSpec().setHolderIdentity(live.info().name()).setLeaseDurationSeconds(pace.leaseSeconds())
         .setRenewTime(clock.instant());
+    if (pace.isLarge() && next.metadata().hasManagedFields()) {
+      // One empty entry makes the server stop tracking field managers, which take nearly half of a Lease's bytes.
+      next.editMetadata().setManagedFields(List.of(ManagedFieldsEntry.empty()));
+    }
     return next;
   }
 }

@@ -27,6 +27,7 @@ final class NodeKeeperTest {
 
   private final RecordingApi api = new RecordingApi();
   private final List<String> events = new ArrayList<>();
+  private HeartbeatPace pace = HeartbeatPace.SMALL;
   private Instant now = START;
   private List<String> problems = List.of("container runtime network not ready: cni plugin not initialized");
   private Set<Pressure> pressures = Set.of();
@@ -66,7 +67,7 @@ final class NodeKeeperTest {
 
   private void beatAfter(NodeKeeper keeper, Duration time) {
     now = now.plus(time);
-    keeper.reportDue();
+    keeper.reportDue(pace);
   }
 
   private JsonNode condition(String type) {
@@ -81,7 +82,7 @@ final class NodeKeeperTest {
   @Test
   void a_node_becomes_ready_when_its_troubles_end() {
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     assertEquals("False", condition("Ready").path("status").asText());
     assertEquals("container runtime network not ready: cni plugin not initialized",
         condition("Ready").path("message").asText());
@@ -102,19 +103,19 @@ final class NodeKeeperTest {
     var keeper = keeper();
     keeper.renewIfPresent();
     assertEquals(0, api.renewals);
-    keeper.reportDue();
+    keeper.reportDue(pace);
     keeper.renewIfPresent();
     assertEquals(2, api.renewals);
 
     api.node = Optional.empty();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     keeper.renewIfPresent();
     assertEquals(2, api.renewals);
   }
 
   private String registerAs(String id) {
     providerId = id;
-    keeper().reportDue();
+    keeper().reportDue(pace);
     return api.node.orElseThrow().at("/spec/providerID").asText("none");
   }
 
@@ -130,7 +131,7 @@ final class NodeKeeperTest {
   @Test
   void what_stays_the_same_is_written_every_five_minutes() {
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     beatAfter(keeper, Duration.ofSeconds(299));
     assertEquals(1, api.statuses.size());
     beatAfter(keeper, Duration.ofSeconds(1));
@@ -142,7 +143,7 @@ final class NodeKeeperTest {
   void pressure_is_reported_and_told_at_once() {
     problems = List.of();
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     assertEquals(List.of("Starting", "NodeAllocatableEnforced", "NodeHasSufficientMemory", "NodeHasNoDiskPressure",
         "NodeHasSufficientPID", "NodeReady"), events);
     events.clear();
@@ -155,26 +156,26 @@ final class NodeKeeperTest {
   @Test
   void after_a_restart_of_the_program_conditions_keep_their_times() {
     problems = List.of();
-    keeper().reportDue();
+    keeper().reportDue(pace);
     events.clear();
     now = now.plusSeconds(60);
-    keeper().reportDue();
+    keeper().reportDue(pace);
     assertEquals(2, api.statuses.size());
     assertEquals("2026-11-21T22:00:00Z", condition("Ready").path("lastTransitionTime").asText());
     assertTrue(events.contains("Starting") && !events.contains("NodeReady") && !events.contains("Rebooted"),
         events.toString());
 
     boot = "boot-2";
-    keeper().reportDue();
+    keeper().reportDue(pace);
     assertTrue(events.contains("Rebooted"), events.toString());
   }
 
   @Test
   void the_lease_is_renewed_while_the_status_is_refused() {
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     api.refusesStatus = true;
-    assertThrows(Refusal.class, () -> beatAfter(keeper, NodeKeeper.REPORT_PERIOD));
+    assertThrows(Refusal.class, () -> beatAfter(keeper, pace.statusPeriod()));
     assertEquals(2, api.renewals);
   }
 
@@ -182,7 +183,7 @@ final class NodeKeeperTest {
   void a_node_that_was_marked_unknown_is_ready_with_its_next_heartbeat() {
     problems = List.of();
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     api.stored().path("conditions").forEach(each -> ((ObjectNode) each).put("status", "Unknown"));
     events.clear();
 
@@ -196,7 +197,7 @@ final class NodeKeeperTest {
   @Test
   void extended_resources_in_the_capacity_are_allocatable_until_they_are_removed() {
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     var capacity = api.stored().withObjectProperty("capacity").put("example.com/dongle", "4");
     beatAfter(keeper, Duration.ofSeconds(10));
     var both = "{\"cpu\":\"1\",\"example.com/dongle\":\"4\"}";
@@ -205,7 +206,7 @@ final class NodeKeeperTest {
     assertEquals(2, api.statuses.size(), "nothing is left to write");
 
     var restarted = keeper();
-    restarted.reportDue();
+    restarted.reportDue(pace);
     assertEquals(both, api.stored().path("allocatable").toString());
 
     capacity.remove("example.com/dongle");
@@ -216,7 +217,7 @@ final class NodeKeeperTest {
   @Test
   void the_devices_of_plugins_are_reported_beside_the_resources_of_an_administrator() {
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     api.stored().withObjectProperty("capacity").put("example.com/dongle", "4");
     devices = Map.of("example.com/gpu", new DeviceCount(3, 2));
     beatAfter(keeper, Duration.ofSeconds(10));
@@ -229,13 +230,13 @@ final class NodeKeeperTest {
   @Test
   void a_deleted_node_stays_away_until_its_agent_is_restarted() {
     var keeper = keeper();
-    keeper.reportDue();
+    keeper.reportDue(pace);
     api.node = Optional.empty();
     beatAfter(keeper, Duration.ofSeconds(10));
     assertEquals(Optional.empty(), api.node);
     assertEquals(1, api.renewals);
 
-    keeper().reportDue();
+    keeper().reportDue(pace);
     assertTrue(api.node.isPresent());
   }
 
@@ -243,21 +244,67 @@ final class NodeKeeperTest {
   void a_removed_node_stays_away_and_yields_its_name(@TempDir Path data, @TempDir Path fresh) throws IOException {
     var exits = new ArrayList<IOException>();
     var keeper = keeper(new StoredRegistration(data, new RemovedNodes(api), exits::add));
-    keeper.reportDue();
+    keeper.reportDue(pace);
     api.configMap.putObject("data").put("uid-of-n1", "2026-11-21T22:00:00Z n1");
     api.node = Optional.empty();
     beatAfter(keeper, Duration.ofSeconds(10));
     assertTrue(Files.exists(data.resolve(StoredRegistration.REMOVED_FILE)));
     assertEquals(List.of(), exits);
 
-    keeper(new StoredRegistration(data, new RemovedNodes(api), exits::add)).reportDue();
+    keeper(new StoredRegistration(data, new RemovedNodes(api), exits::add)).reportDue(pace);
     assertEquals(Optional.empty(), api.node);
 
-    keeper(new StoredRegistration(fresh, new RemovedNodes(api), exits::add)).reportDue();
+    keeper(new StoredRegistration(fresh, new RemovedNodes(api), exits::add)).reportDue(pace);
     api.node.orElseThrow().withObject("/metadata").put("uid", "uid-of-the-successor");
     int renewals = api.renewals;
     beatAfter(keeper, Duration.ofSeconds(10));
     assertEquals(1, exits.size());
     assertEquals(renewals, api.renewals);
+  }
+
+  private NodeKeeper keeperInLargeCluster() {
+    pace = new HeartbeatPace(300);
+    problems = List.of();
+    var keeper = keeper();
+    keeper.reportDue(pace);
+    return keeper;
+  }
+
+  @Test
+  void in_a_large_cluster_a_heartbeat_is_one_request_and_only_extra_renewals_are_urgent() {
+    var keeper = keeperInLargeCluster();
+    int reads = api.nodeReads;
+    for (int i = 0; i < 133; i++) {
+      beatAfter(keeper, pace.period());
+    }
+    keeper.renewIfPresent();
+    assertEquals(List.of(reads, 1, 133, 135),
+        List.of(api.nodeReads, api.statuses.size(), api.renewalsInBatch, api.renewals));
+    beatAfter(keeper, pace.period());
+    assertEquals(2, api.statuses.size(), "once an hour");
+  }
+
+  @Test
+  void in_a_large_cluster_a_status_that_another_has_changed_is_corrected() {
+    var keeper = keeperInLargeCluster();
+    api.stored().putArray("conditions");
+    keeper.nodeChanged();
+    beatAfter(keeper, pace.period());
+    assertEquals(2, api.statuses.size());
+
+    api.stored().putArray("conditions");
+    beatAfter(keeper, Duration.ofSeconds(50));
+    assertEquals(3, api.statuses.size(), "after a missed heartbeat, also if the informer is behind");
+  }
+
+  @Test
+  void in_a_large_cluster_new_devices_are_reported_until_that_succeeds() {
+    var keeper = keeperInLargeCluster();
+    devices = Map.of("example.com/gpu", new DeviceCount(2, 2));
+    api.refusesStatus = true;
+    assertThrows(Refusal.class, () -> beatAfter(keeper, Duration.ofSeconds(1)));
+    api.refusesStatus = false;
+    beatAfter(keeper, Duration.ofSeconds(1));
+    assertEquals("2", api.stored().at("/capacity/example.com~1gpu").asText());
   }
 }

@@ -10,6 +10,8 @@ import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,8 @@ final class RecordingApi extends UnsupportedApi {
   final ObjectNode configMap = JsonNodeFactory.instance.objectNode();
   boolean refusesStatus;
   int renewals;
+  int renewalsInBatch;
+  int nodeReads;
 
   @Override
   public ObjectNode create(ResourceType type, String namespace, ObjectNode object) {
@@ -68,6 +72,7 @@ final class RecordingApi extends UnsupportedApi {
   @Override
   public ObjectNode get(ResourceType type, ObjectKey key) {
     if (type.equals(ResourceTypes.NODES)) {
+      nodeReads++;
       return node.orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "nodes \"n1\" not found"));
     }
     return type.equals(ResourceTypes.CONFIG_MAPS) ? configMap : JsonNodeFactory.instance.objectNode();
@@ -77,5 +82,11 @@ final class RecordingApi extends UnsupportedApi {
   public ObjectNode update(ResourceType type, ObjectNode object) {
     renewals++;
     return object;
+  }
+
+  @Override
+  public <T extends ApiObject> T updateInBatch(ObjectType<T> type, T object) {
+    renewalsInBatch++;
+    return update(type, object);
   }
 }

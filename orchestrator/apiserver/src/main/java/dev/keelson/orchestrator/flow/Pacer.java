@@ -26,7 +26,7 @@ public final class Pacer {
   /** Each MiB of a list counts like a further request, so that one loop of large lists is busy too. */
   private static final int WEIGHT_MAX = 4;
 
-  /** Longer than the ten seconds between the heartbeats of a node. */
+  /** Longer than the ten seconds between the heartbeats of a node in a small cluster. */
   static final long COMPANY_NANOS = Duration.ofSeconds(15).toNanos();
 
   /** A write takes one lane, because it mostly waits for the disk. A read computes all the time. */
