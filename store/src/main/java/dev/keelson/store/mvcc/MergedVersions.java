@@ -2,49 +2,43 @@ package dev.keelson.store.mvcc;
 
 import org.jspecify.annotations.Nullable;
 
-/** Merges the current versions that are old enough with superseded versions, in key order. No key is in both. */
+/**
+ * Merges the current versions that are old enough with superseded versions, in key order. No key is in both.
+ *
+ * <p>Neither side searches ahead of the other: if it had nothing to contribute, each page would read it to the end.
+ */
 final class MergedVersions implements Versions {
   private final CurrentVersions current;
   private final SupersededVersions superseded;
   private final long revision;
+  /** May be too new. */
   private @Nullable Version nextCurrent;
-  private @Nullable Version nextSuperseded;
 
   MergedVersions(CurrentVersions current, SupersededVersions superseded, long revision) {
     this.current = current;
     this.superseded = superseded;
     this.revision = revision;
-    nextCurrent = advanceCurrent();
-    nextSuperseded = superseded.next();
+    nextCurrent = current.next();
   }
 
   @Override
   public @Nullable Version next() {
-    if (currentIsNext()) {
-      Version version = nextCurrent;
-      nextCurrent = advanceCurrent();
-      return version;
+    while (true) {
+      Version candidate = nextCurrent;
+      Version older = superseded.nextUpTo(candidate == null ? null : candidate.key());
+      if (older != null || candidate == null) {
+        return older;
+      }
+      nextCurrent = current.next();
+      if (candidate.modRevision() <= revision) {
+        return candidate;
+      }
     }
-    Version version = nextSuperseded;
-    nextSuperseded = version == null ? null : superseded.next();
-    return version;
   }
 
   @Override
   public void close() {
     current.close();
     superseded.close();
-  }
-
-  private boolean currentIsNext() {
-    return nextCurrent != null && (nextSuperseded == null || nextCurrent.key().compareTo(nextSuperseded.key()) < 0);
-  }
-
-  private @Nullable Version advanceCurrent() {
-    Version version = current.next();
-    while (version != null && version.modRevision() > revision) {
-      version = current.next();
-    }
-    return version;
   }
 }

@@ -8,32 +8,41 @@ import dev.keelson.store.row.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /** Superseded versions of a range that are visible at a given revision. */
-final class SupersededVersions implements Versions {
+final class SupersededVersions implements AutoCloseable {
   private final @Nullable Rows rows;
   private final long revision;
+  /** The key of the row at the cursor; null at the end. */
+  private @Nullable Bytes key;
+  private long supersededAt;
 
   SupersededVersions(Reading reading, KeyRange range, long revision) {
     this.revision = revision;
     rows = range.isEmpty() ? null
         : reading.rows(RowKey.historyStart(range.from()), RowKey.historyEnd(range));
+    readKey();
   }
 
-  @Override
-  public @Nullable Version next() {
-    while (rows != null && rows.valid()) {
-      byte[] row = rows.key(0);
-      Bytes key = RowKey.historyKey(row);
-      if (RowKey.historyRevision(row) <= revision) {
-        rows.seek(RowKey.history(key, revision + 1, 0));
-        continue;
-      }
-      var version = new Version(key, rows.value());
-      rows.seek(RowKey.historyEnd(key));
-      if (version.modRevision() <= revision) {
+  /** The next version whose key is not after {@code last}, or null. If {@code last} is null, there is no bound. */
+  @Nullable Version nextUpTo(@Nullable Bytes last) {
+    while (rows != null && key != null && (last == null || key.compareTo(last) <= 0)) {
+      Version version = supersededAt > revision ? new Version(key, rows.value()) : null;
+      rows.seek(version == null ? RowKey.history(key, revision + 1, 0) : RowKey.historyEnd(key));
+      readKey();
+      if (version != null && version.modRevision() <= revision) {
         return version;
       }
     }
     return null;
+  }
+
+  private void readKey() {
+    if (rows == null || !rows.valid()) {
+      key = null;
+      return;
+    }
+    byte[] row = rows.key(0);
+    key = RowKey.historyKey(row);
+    supersededAt = RowKey.historyRevision(row);
   }
 
   @Override
