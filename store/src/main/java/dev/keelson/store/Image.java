@@ -1,6 +1,7 @@
 package dev.keelson.store;
 
 import dev.keelson.store.engine.Reading;
+import dev.keelson.store.mvcc.CountedKeys;
 import dev.keelson.store.mvcc.KeySpace;
 import dev.keelson.store.mvcc.NewestKeys;
 import dev.keelson.store.mvcc.OlderKeys;
@@ -32,8 +33,8 @@ record Image(OpenState live, Reading reading, StateRow state, TreeState tree) {
 
   /** The keys at {@code revision}, which must be readable; 0 or less = now. */
   KeySpace keysAt(long revision) {
-    return revision > 0 && revision < state.revision()
-        ? new OlderKeys(reading, revision)
-        : new NewestKeys(reading, state.keyCount());
+    boolean isOlder = revision > 0 && revision < state.revision();
+    KeySpace keys = isOlder ? new OlderKeys(reading, revision) : new NewestKeys(reading, state.keyCount());
+    return new CountedKeys(keys, isOlder ? revision : state.revision(), reading, state, live.counts());
   }
 }

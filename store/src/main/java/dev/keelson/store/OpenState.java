@@ -6,6 +6,7 @@ import dev.keelson.store.compaction.Compactor;
 import dev.keelson.store.engine.Batch;
 import dev.keelson.store.engine.Engine;
 import dev.keelson.store.model.DataFormat;
+import dev.keelson.store.mvcc.KnownCounts;
 import dev.keelson.store.row.FormatRow;
 import dev.keelson.store.row.StateRow;
 import dev.keelson.store.v2.tree.TreeState;
@@ -14,14 +15,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** An opened state with the objects that work on it. Replaced as a whole when a snapshot is installed. */
-record OpenState(Engine engine, CommandApplier applier, Compactor compactor, SortingSpace sorting) {
+record OpenState(Engine engine, CommandApplier applier, Compactor compactor, SortingSpace sorting,
+    KnownCounts counts) {
   static OpenState open(Path directory, StoreSettings settings, LongEntries entries) throws IOException {
     var engine = Engine.open(directory, settings.blockCacheBytes(), settings.memtableBytes());
     try {
       StateRow state = stateOf(engine);
       var applier = new CommandApplier(engine, state, treeStateOf(engine), settings.recentBytes(),
           entries.on(engine), settings.writeBytes());
-      return new OpenState(engine, applier, Compactor.start(engine, state.compactedTo()), new SortingSpace());
+      return new OpenState(engine, applier, Compactor.start(engine, state.compactedTo()), new SortingSpace(),
+          new KnownCounts());
     } catch (IOException | RuntimeException e) {
       engine.release();
       throw e;

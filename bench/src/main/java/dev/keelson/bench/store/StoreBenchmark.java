@@ -59,7 +59,7 @@ public class StoreBenchmark {
     return answer(state, thousand(state));
   }
 
-  /** The answer says how many keys there are behind the thousandth, so they are counted. */
+  /** The answer says how many keys there are behind the thousandth, so they are counted, but only once. */
   @Benchmark
   @Group("firstThousandOfMillion")
   public RangeAnswer page(StoreState state) {

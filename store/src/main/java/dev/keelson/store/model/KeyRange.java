@@ -33,6 +33,11 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
         && to.get().startsWith(from);
   }
 
+  /** True when every key fits; the empty string is no key. */
+  public boolean isAll() {
+    return to.isEmpty() && from.compareTo(ZERO) <= 0;
+  }
+
   public boolean isEmpty() {
     return to.isPresent() && to.get().compareTo(from) <= 0;
   }

@@ -45,5 +45,14 @@ public final class Limits {
    */
   public static final long SORTING_BYTES_MAX = 32L << 20;
 
+  /** Counts of ranges that are kept: one for each client that is paging. They are searched one by one. */
+  public static final int KNOWN_COUNTS_MAX = 256;
+
+  /** Both ends of such a range together, so that all counts take at most 2 MB. */
+  public static final int KNOWN_COUNT_BYTES_MAX = 8 << 10;
+
+  /** Fewer keys are counted as fast as a kept count is found. */
+  public static final int KNOWN_COUNT_KEYS_MIN = 64;
+
   private Limits() {}
 }

@@ -2,7 +2,6 @@ package dev.keelson.store.mvcc;
 
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.model.Bytes;
-import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.KeyValue;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +58,7 @@ public final class KeyOrderScan implements AutoCloseable {
 
   /** After the end: all keys of the range, whatever passed. */
   public long count() {
-    return more ? seen + keys.count(new KeyRange(last.successor(), query.range().to())) : seen;
+    return more ? keys.count(query.range(), last.successor(), seen) : seen;
   }
 
   @Override

@@ -21,4 +21,9 @@ public interface KeySpace {
     }
     return count;
   }
+
+  /** The keys of a range, of which the caller has found {@code before} ahead of {@code restFrom}. */
+  default long count(KeyRange range, Bytes restFrom, long before) {
+    return before + count(new KeyRange(restFrom, range.to()));
+  }
 }

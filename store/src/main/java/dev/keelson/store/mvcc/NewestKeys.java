@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys at the newest revision. Counting them does not read values. */
 public final class NewestKeys implements KeySpace {
-  private static final Bytes FIRST_KEY = Bytes.wrap(new byte[] {0});
-
   private final Reading reading;
   private final long keyCount;
 
@@ -36,7 +34,7 @@ public final class NewestKeys implements KeySpace {
     if (range.isEmpty()) {
       return 0;
     }
-    if (range.to().isEmpty() && range.from().compareTo(FIRST_KEY) <= 0) {
+    if (range.isAll()) {
       return keyCount;
     }
     if (range.isSingle()) {
