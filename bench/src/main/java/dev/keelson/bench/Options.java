@@ -1,7 +1,6 @@
 package dev.keelson.bench;
 
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.base.time.Time;
 import dev.keelson.bench.contest.ColdStores;
 import dev.keelson.bench.contest.Contest;
 import dev.keelson.bench.contest.EtcdctlStarts;

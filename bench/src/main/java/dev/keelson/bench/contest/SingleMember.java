@@ -7,7 +7,7 @@ import dev.keelson.bench.report.Comparison;
 import java.io.IOException;
 import java.util.List;
 
-/** One member: its first start, and its size and restart with many keys of 256 bytes. */
+/** One member: its first start, and its size, restart and paging with many keys of 256 bytes. */
 public record SingleMember(Contest contest, int keys) {
   public void run() throws IOException, InterruptedException {
     var figures = contest.ofStores();
@@ -39,6 +39,11 @@ public record SingleMember(Contest contest, int keys) {
       figures.add(name, title + "`kill -9` to ready, ms", cluster.killAndRestart().toNanos() / 1e6);
       Workloads.count(name, cluster.target(), keys);
       figures.addDetail(name, title + "PSS after a restart and a count, MB", cluster.usage().pssBytesMax() / 1e6);
+      contest.awaitQuiet(List.of(cluster));
+      began = contest.time().monotonicNanos();
+      Workloads.page(name, cluster.target(), keys);
+      figures.add(name, title + "read in pages of %,d, s".formatted(Workloads.PAGE_KEYS),
+          contest.time().secondsSince(began));
     }
   }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Workloads {
   public static final int LARGE_BYTES = 64 << 10;
   public static final char SPACE = 'k';
+  public static final int PAGE_KEYS = 1_000;
   static final int VALUE_BYTES = 256;
 
   /** The keys that the workloads read. */
@@ -34,6 +35,7 @@ public final class Workloads {
   private static final Duration FILL_MAX = Duration.ofMinutes(4);
   private static final Duration LARGE_FILL_MAX = Duration.ofHours(1);
   private static final Duration COUNT_MAX = Duration.ofSeconds(30);
+  private static final Duration PAGING_MAX = Duration.ofMinutes(10);
 
   private Workloads() {}
 
@@ -87,6 +89,11 @@ public final class Workloads {
   /** Fails unless all keys of a fill exist. */
   public static void count(String peer, Target target, int keys) throws IOException, InterruptedException {
     new CallLoad("count", "counting the keys of " + peer, 1, 1, i -> new CountScript(keys)).runOut(target, COUNT_MAX);
+  }
+
+  /** Reads all keys of a fill, in pages of {@link #PAGE_KEYS}. */
+  public static void page(String peer, Target target, int keys) throws IOException, InterruptedException {
+    new CallLoad("paging", "paging through " + peer, 1, 1, i -> new PagingScript(keys)).runOut(target, PAGING_MAX);
   }
 
   public static CountedLoad watch(int watchers) {
