@@ -63,6 +63,9 @@ public final class Follower implements AutoCloseable {
 
     void remove(ObjectNode object);
 
+    /** Follows the objects and removals of each list. Before the first call, the observer knows only some objects. */
+    default void listed() {}
+
     /** The tree that this observer gets of an entry. */
     default ObjectNode tree(Entry entry) {
       return entry.tree();
@@ -164,6 +167,7 @@ public final class Follower implements AutoCloseable {
       }
     }
     gone.forEach(key -> forget(key));
+    var _ = takes(all.prefix(), observer::listed);
     synced.complete(null);
     return listing.revision();
   }

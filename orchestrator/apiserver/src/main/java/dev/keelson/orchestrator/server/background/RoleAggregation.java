@@ -20,6 +20,7 @@ public final class RoleAggregation implements Observer {
 
   private final Served clusterRoles;
   private final Map<String, ClusterRole> roles = new HashMap<>();
+  private boolean knowsAll;
 
   public RoleAggregation(Served clusterRoles) {
     this.clusterRoles = clusterRoles;
@@ -37,8 +38,17 @@ public final class RoleAggregation implements Observer {
     aggregate();
   }
 
+  @Override
+  public void listed() {
+    knowsAll = true;
+    aggregate();
+  }
+
+  /** Rules from a part of the roles would take permissions away until the others arrive. */
   private void aggregate() {
-    roles.values().stream().filter(ClusterRole::hasAggregationRule).toList().forEach(this::write);
+    if (knowsAll) {
+      roles.values().stream().filter(ClusterRole::hasAggregationRule).toList().forEach(this::write);
+    }
   }
 
   /** If the role has been changed meanwhile, the change will arrive, and this is tried again. */
