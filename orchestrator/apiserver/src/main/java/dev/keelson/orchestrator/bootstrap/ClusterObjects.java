@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.Optional;
 
-/** Reads and writes objects like a client, for the server itself. */
+/** Reads and writes objects like a client, for the server itself. Any thread. */
 public interface ClusterObjects {
   /**
    * As of now: not older than this call.

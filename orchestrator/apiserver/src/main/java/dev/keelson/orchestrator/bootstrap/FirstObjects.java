@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.bootstrap;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.orchestrator.flow.FlowSchemas;
@@ -19,7 +22,9 @@ import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfigurationS
 import dev.keelson.orchestrator.value.IntOrString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,12 +75,14 @@ public final class FirstObjects {
     }
   }
 
+  /** One resource after the other, because objects refer to those of earlier resources. */
   private int ensureListed() {
-    int made = 0;
-    for (var each : read()) {
-      made += ensure(each.path("group").asText(), each.path("plural").asText(), ApiObject.of(each.path("object")));
-    }
-    return made;
+    var made = new AtomicInteger();
+    var resources = read().valueStream()
+        .collect(groupingBy(each -> each.path("plural").asText(), LinkedHashMap::new, toList()));
+    resources.forEach((plural, listed) -> Concurrently.forEach(listed,
+        each -> made.addAndGet(ensure(each.path("group").asText(), plural, ApiObject.of(each.path("object"))))));
+    return made.get();
   }
 
   /** The same for the service {@code kubernetes} alone, which people delete with all services of theirs. */

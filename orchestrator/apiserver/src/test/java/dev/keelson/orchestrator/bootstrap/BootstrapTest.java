@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,13 +48,13 @@ class BootstrapTest {
     }
 
     @Override
-    public Optional<ObjectNode> find(String group, String plural, String namespace, String name) {
+    public synchronized Optional<ObjectNode> find(String group, String plural, String namespace, String name) {
       return Optional.ofNullable(objects.get(String.join("/", group, plural, namespace, name)))
           .map(ObjectNode::deepCopy);
     }
 
     @Override
-    public boolean create(String group, String plural, ObjectNode object) {
+    public synchronized boolean create(String group, String plural, ObjectNode object) {
       if (plural.equals("services") && ofServices.isPresent()) {
         throw ofServices.get();
       }
@@ -65,7 +66,7 @@ class BootstrapTest {
     }
 
     @Override
-    public boolean replace(String group, String plural, ObjectNode object) {
+    public synchronized boolean replace(String group, String plural, ObjectNode object) {
       var stored = objects.get(key(group, plural, object));
       if (stored == null || !version(stored).equals(version(object))) {
         return false;
@@ -124,6 +125,16 @@ class BootstrapTest {
 
   private String text(String group, String plural, String field) {
     return shelf.find(group, plural, "default", "kubernetes").orElseThrow().path(field).toString().replace('"', '\'');
+  }
+
+  @Test
+  void objects_are_created_after_those_that_they_refer_to() {
+    new FirstObjects(shelf, "10.96.0.1", 6443).ensure();
+    var resources = shelf.objects.entrySet().stream()
+        .sorted(Comparator.comparing(each -> Integer.valueOf(Shelf.version(each.getValue()))))
+        .map(each -> each.getKey().split("/", -1)[1]).toList();
+    assertTrue(resources.lastIndexOf("namespaces") < resources.indexOf("serviceaccounts"));
+    assertTrue(resources.lastIndexOf("prioritylevelconfigurations") < resources.indexOf("flowschemas"));
   }
 
   @Test

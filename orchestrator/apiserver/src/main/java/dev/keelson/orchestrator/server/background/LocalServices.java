@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server.background;
 
+import dev.keelson.orchestrator.bootstrap.Concurrently;
 import dev.keelson.orchestrator.discovery.Priority;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
@@ -9,6 +10,8 @@ import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 import dev.keelson.orchestrator.verb.SystemFields;
@@ -40,8 +43,8 @@ public final class LocalServices {
     var objects = catalog.stored(AggregationKeeper.GROUP, AggregationKeeper.PLURAL).orElseThrow().objects();
     // The API service metrics.k8s.io is not created, because Helm fails to install a metrics server if it exists.
     var versions = registry.versions();
-    versions.stream().filter(version -> !there.containsKey(name(version)))
-        .forEach(version -> create(objects, version, registry));
+    Concurrently.forEach(versions.stream().filter(version -> !there.containsKey(name(version))).toList(),
+        version -> create(objects, version, registry));
     var names = versions.stream().map(LocalServices::name).collect(Collectors.toSet());
     there.values().stream()
         .filter(service -> ApiObject.of(service).label(AUTOMATIC).equals(WHILE_DEFINED))
@@ -61,8 +64,12 @@ public final class LocalServices {
     service.editSpec().setGroup(version.group()).setVersion(version.version())
         .setGroupPriorityMinimum(priority.group()).setVersionPriority(priority.version());
     FirstStatus.apiService(service);
-    if (objects.find("", name(version)).isEmpty()) {
+    try {
       objects.create(service.tree());
+    } catch (Refusal refusal) {
+      if (refusal.reason() != Reason.ALREADY_EXISTS) { // another server may be faster
+        throw refusal;
+      }
     }
   }
 }

@@ -5,15 +5,13 @@ import dev.keelson.orchestrator.authz.BootstrapPolicy.Item;
 import dev.keelson.orchestrator.authz.RbacKind;
 import dev.keelson.orchestrator.authz.Reconciliation;
 import dev.keelson.orchestrator.authz.Reconciliation.Step;
+import dev.keelson.orchestrator.bootstrap.Concurrently;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.verb.SystemFields;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 
 /** Creates and updates the default roles and bindings. Several servers may do that at the same time. */
 public final class RoleBootstrap {
@@ -25,15 +23,8 @@ public final class RoleBootstrap {
     this.systemFields = systemFields;
   }
 
-  /** All at the same time: each of them waits for the store's log, which takes them together. */
   public void run() {
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      var items = BootstrapPolicy.load().stream()
-          .map(item -> CompletableFuture.runAsync(() -> ensure(item), threads)).toList();
-      items.forEach(CompletableFuture::join);
-    } catch (CompletionException failed) {
-      throw failed.getCause() instanceof Refusal refusal ? refusal : failed;
-    }
+    Concurrently.forEach(BootstrapPolicy.load(), this::ensure);
   }
 
   private void ensure(Item item) {

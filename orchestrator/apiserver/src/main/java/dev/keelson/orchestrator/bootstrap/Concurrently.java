@@ -1,0 +1,22 @@
+package dev.keelson.orchestrator.bootstrap;
+
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/** Runs independent requests to the store at the same time, so that they share log entries and heartbeat rounds. */
+public final class Concurrently {
+  private Concurrently() {}
+
+  /** Returns when all have ended, and throws the first failure in the order of the items. */
+  public static <T> void forEach(Collection<T> items, Consumer<T> work) {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      items.stream().map(item -> CompletableFuture.runAsync(() -> work.accept(item), threads)).toList()
+          .forEach(CompletableFuture::join);
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    }
+  }
+}
