@@ -71,10 +71,6 @@ public final class Tls implements TlsEngines {
   public SSLEngine engine() {
     var engine = serving(context.get());
     engine.setWantClientAuth(true);
-    if (LACKS_C2) {
-      engine.setEnabledCipherSuites(Arrays.stream(engine.getEnabledCipherSuites())
-          .sorted(Comparator.comparing(cipher -> !cipher.contains("CHACHA20"))).toArray(String[]::new));
-    }
     return engine;
   }
 
@@ -95,7 +91,8 @@ public final class Tls implements TlsEngines {
   /** An operator may have switched some off in java.security. */
   private static String[] ciphers(SSLEngine engine) {
     var supported = Arrays.asList(engine.getSupportedCipherSuites());
-    return CIPHERS.stream().filter(supported::contains).toArray(String[]::new);
+    return CIPHERS.stream().filter(supported::contains)
+        .sorted(Comparator.comparing(cipher -> LACKS_C2 && !cipher.contains("CHACHA20"))).toArray(String[]::new);
   }
 
   private static SSLContext contextOf(

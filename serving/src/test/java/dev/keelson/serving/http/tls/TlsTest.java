@@ -113,6 +113,12 @@ class TlsTest {
     }
   }
 
+  @Test
+  void the_ports_of_a_member_without_c2_prefer_chacha20_too() throws Exception {
+    assumeTrue(ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1"));
+    assertEquals("TLS_CHACHA20_POLY1305_SHA256", Tls.serving(Keys.anonymous(server)).getEnabledCipherSuites()[0]);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
   void an_operators_key_may_be_rsa(String protocol) throws Exception {
