@@ -47,7 +47,9 @@ public final class PortTls implements TlsEngines, PeerTls {
       own = SelfSigned.in(directory, hosts, settings.selfSignedYears(), now);
       asClient = own;
     }
-    refuseUnknownCiphers(settings.dialect().ciphers());
+    if (!settings.dialect().ciphers().isEmpty()) { // the check loads all of the JDK's root certificates
+      refuseUnknownCiphers(settings.dialect().ciphers());
+    }
     var serving = new ContextFromFiles(own, settings.clients(), selfSigned);
     return new PortTls(settings, serving,
         asClient.equals(own) ? serving : new ContextFromFiles(asClient, settings.clients(), selfSigned));
