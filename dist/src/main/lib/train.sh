@@ -175,12 +175,17 @@ train_member() {
 }
 
 train_cluster() {
-  local secure hollow peer
+  local secure hollow peer token
+  # These caches have no profiles for the compiler. They would be those of a start, and C2 would compile its code.
+  export KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTRecordTraining"
   echo 'bind-address: 127.0.0.1' >"$work/run/config.yaml"
   printf '%s,admin,1,"system:masters"\n' "$(</proc/sys/kernel/random/uuid)" >"$work/run/users"
   secure=$(free_port 28000)
   client=http://127.0.0.1:$(free_port 24000)
-  peer=http://127.0.0.1:$(free_port 26000)
+  peer=https://127.0.0.1:$(free_port 26000)
+  token=train0.$(tr -d - </proc/sys/kernel/random/uuid | cut -c -16)
+  mkdir "$work/run/pki"
+  echo "$token" >"$work/run/pki/initial-node-token"
   KEELSON_AOT_TRAINING=$work/run/keelson.aot \
     "$home/bin/keelson" server --config "$work/run/config.yaml" --secure-port "$secure" \
     --token-auth-file "$work/run/users" --cert-dir "$work/run/pki" --write-kubeconfig "$work/run/kubeconfig" \
@@ -192,11 +197,12 @@ train_cluster() {
   # A node's agent does what hollow nodes do, and more, which that program loads when it is trained. An agent has to be small,
   # so it takes from its cache what it needs when it needs it, and not all at its start.
   KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTClassLinking" KEELSON_AOT_TRAINING=$work/run/agent.aot \
+    KEELSON_JOIN=$token@https://127.0.0.1:$secure \
     "$home/bin/keelson" hollow --nodes=1 --kubeconfig "$work/run/kubeconfig" >"$work/run/hollow.log" 2>&1 &
   hollow=$!
   client ApiRequests "https://127.0.0.1:$secure" "$work/run/pki/ca.crt" "$work/run/users"
-  # This cache has no profiles for the compiler, like those of etcdctl. The cluster's health does not matter.
-  KEELSON_JAVA_OPTS="${KEELSON_JAVA_OPTS:-} -XX:-AOTRecordTraining" KEELSON_AOT_TRAINING=$work/run/command.aot \
+  # The cluster's health does not matter.
+  KEELSON_AOT_TRAINING=$work/run/command.aot \
     "$home/bin/keelson" status --kubeconfig "$work/run/kubeconfig" --timeout=5m >"$work/run/status.log" 2>&1 || true
   publish command
   stop $hollow

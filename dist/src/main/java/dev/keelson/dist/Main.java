@@ -3,7 +3,7 @@ package dev.keelson.dist;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.agent.program.AgentCommand;
-import dev.keelson.agent.program.CriClasses;
+import dev.keelson.agent.program.AgentTraining;
 import dev.keelson.agent.program.CrictlCommand;
 import dev.keelson.agent.program.HollowCommand;
 import dev.keelson.agent.program.TokenCommand;
@@ -120,7 +120,7 @@ public final class Main implements Callable<Integer> {
     return UsageMistakes.EXIT_CODE;
   }
 
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     NameCache.disable();
     if (System.getenv("KEELSON_AOT_TRAINING") != null && args.length > 0) {
       loadForTraining(args[0]);
@@ -129,10 +129,10 @@ public final class Main implements Callable<Integer> {
   }
 
   /** lib/train.sh runs {@code hollow} in place of the agent, and {@code status} in place of all commands. */
-  private static void loadForTraining(String command) throws IOException {
+  private static void loadForTraining(String command) throws IOException, InterruptedException {
     if (command.equals("hollow")) {
-      ModuleClasses.load("agent");
-      CriClasses.load();
+      ModuleClasses.load("agent", "serving");
+      AgentTraining.run(requireNonNull(System.getenv("KEELSON_JOIN"), "KEELSON_JOIN"));
       var _ = commandLine(List.of(AgentCommand.class, CrictlCommand.class));
     } else if (command.equals("status")) {
       ModuleClasses.load("setup", "localcluster");
