@@ -22,12 +22,14 @@ bench_nodes() {
     ! grep -qsxF -- "${KEELSON_NETWORK:-}" "$run/network" || unset KEELSON_NETWORK
     ! grep -qsxF -- "${KEELSON_PORT_BASE:-}" "$run/port-base" || unset KEELSON_PORT_BASE
     exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
-      KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes
+      KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes "$@"
   fi
   trap 'machines down; cluster_down --wipe' EXIT
-  say "this takes about ten minutes"
+  [[ $* == up ]] || say "this takes about ten minutes"
   figure measurement result
   printf '|%s|%s|\n' "$(printf '%58s' | tr ' ' -)" "$(printf '%14s' | tr ' ' -)"
+  new_cluster
+  [[ $* != up ]] || return 0
   first_page
   web_servers
   one_by_one
@@ -43,6 +45,17 @@ kube() { kubectl --kubeconfig "$run/m1.kubeconfig" "$@"; }
 page_of() {
   curl -fsS -m 2 -o /dev/null "http://$(node_address "$1"):$(kube get service web -o jsonpath='{.spec.ports[0].nodePort}')" \
     2>/dev/null
+}
+
+new_cluster() {
+  local began times=()
+  while ((${#times[@]} < 3)); do
+    began=$EPOCHREALTIME
+    ./dev up >/dev/null
+    times+=("$(since "$began")")
+    ./dev down --wipe >/dev/null 2>&1
+  done
+  figure "keelson up with three new nodes, median of 3" "$(printf '%s\n' "${times[@]}" | sort -n | sed -n 2p)"
 }
 
 first_page() {
