@@ -27,8 +27,6 @@ final class NodeWatches implements AutoCloseable {
     for (int node = 0; node < nodes; node++) {
       if (node % NODES_PER_CONNECTION == 0) {
         connections.add(new HttpsTransport(server, "kubelet"));
-        // Until its first request has returned, Java's client opens a connection for each.
-        var _ = new RestClient(connections.getLast()).read("/version");
       }
       var informer = Informer.start(new RestClient(connections.getLast()), ResourceTypes.PODS,
           Selection.ofFields("spec.nodeName=hollow-" + (node + 1)), random.split());

@@ -40,6 +40,8 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   /** Together with {@link #TRIAL_MAX} shorter than a node may miss its heartbeats. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
+  /** Short beside the 28 s of a fencing lease, whose renewal may wait for it. */
+  private static final Duration FIRST_RESPONSE_MAX = Duration.ofSeconds(3);
   private static final Duration TRIAL_MAX = Duration.ofSeconds(10);
 
   private final Kubeconfig config;
@@ -52,6 +54,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   /** Requests without an answer, and answers that are still read. */
   private final AtomicInteger pending = new AtomicInteger();
 
+  private final ConnectGate gate = new ConnectGate(FIRST_RESPONSE_MAX);
   private final Thread watchdog;
   private volatile HttpClient client;
   private volatile boolean responded;
@@ -177,7 +180,8 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     try {
       HttpResponse<T> response;
       try {
-        response = used.send(request.get(), handler);
+        var first = used;
+        response = gate.pass(() -> first.send(request.get(), handler));
       } catch (IOException failed) {
         if (closed || !address.recover(failed, CONNECT_MAX)) {
           throw failed;
@@ -218,9 +222,16 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      int count = super.read(into, offset, length);
-      responded = true;
-      return count;
+      try {
+        int count = super.read(into, offset, length);
+        responded = true;
+        return count;
+      } catch (IOException broken) {
+        if (open.get()) {
+          gate.disconnected();
+        }
+        throw broken;
+      }
     }
 
     @Override
