@@ -204,7 +204,7 @@ class WatchTest {
     var received = new FutureTask<>(one::next);
     Thread.ofVirtual().start(received);
     while (!one.hasPassed(revision)) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     Watch all = watch(new WatchQuery.Start.After(revision), false);
     for (int i = 0; i < 20; i++) {

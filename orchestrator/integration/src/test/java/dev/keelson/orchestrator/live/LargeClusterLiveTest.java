@@ -81,7 +81,8 @@ final class LargeClusterLiveTest {
     api.awaitAccount("default");
     Map.of("mine", "n1", "other", "n2", "waiting", "").forEach((name, node) -> client.create(
         ResourceTypes.PODS, "default", Yaml.object(
-            "{metadata: {name: %s}, spec: {nodeName: '%s', containers: [{name: c, image: i}]}}".formatted(name, node))));
+            "{metadata: {name: %s}, spec: {nodeName: '%s', containers: [{name: c, image: i}]}}"
+                .formatted(name, node))));
     var own = Selection.ofFields("spec.nodeName=n1");
     assertEquals(List.of("mine"), names(own));
     assertEquals(List.of("waiting"), names(Selection.ofFields("spec.nodeName=")));

@@ -16,7 +16,8 @@ final class Chunk {
 
     Hashes(String field, Entry[] entries) {
       this.field = field;
-      this.values = Arrays.stream(entries).mapToInt(entry -> IndexedValue.of(field, entry).value().hashCode()).toArray();
+      this.values =
+          Arrays.stream(entries).mapToInt(entry -> IndexedValue.of(field, entry).value().hashCode()).toArray();
     }
   }
 

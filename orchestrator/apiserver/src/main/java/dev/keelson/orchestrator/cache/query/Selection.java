@@ -23,7 +23,7 @@ public record Selection(String prefix, Predicate<Entry> accepts, boolean everyth
     return new Selection(prefix, accepts, false, Optional.empty());
   }
 
-  /** @param value must follow from {@code accepts} */
+  /** The same, with a value that must follow from {@code accepts}. */
   public Selection requiring(IndexedValue value) {
     return new Selection(prefix, accepts, everything, Optional.of(value));
   }

@@ -25,7 +25,7 @@ final class WriteBatchesTest {
     });
     var thread = Thread.ofPlatform().daemon().start(released);
     while (thread.getState() == Thread.State.RUNNABLE || thread.getState() == Thread.State.BLOCKED) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     return new Writer(thread, released);
   }

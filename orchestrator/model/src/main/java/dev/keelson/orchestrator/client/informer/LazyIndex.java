@@ -23,8 +23,8 @@ final class LazyIndex {
   private record Term(String scope, String name, String value) {}
 
   /** @param scope what a query is limited to, such as the namespace */
-  LazyIndex(
-      Map<ObjectKey, Held> objects, Function<ObjectNode, Map<String, String>> pairs, Function<ObjectKey, String> scope) {
+  LazyIndex(Map<ObjectKey, Held> objects, Function<ObjectNode, Map<String, String>> pairs,
+      Function<ObjectKey, String> scope) {
     this.objects = objects;
     this.pairs = pairs;
     this.scope = scope;

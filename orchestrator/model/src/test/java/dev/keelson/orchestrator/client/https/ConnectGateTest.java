@@ -31,7 +31,7 @@ final class ConnectGateTest {
     var request = new FutureTask<>(() -> gate.pass(exchange));
     var thread = Thread.ofPlatform().daemon().start(request);
     while (thread.getState() == Thread.State.RUNNABLE || thread.getState() == Thread.State.BLOCKED) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     return request;
   }
