@@ -12,18 +12,23 @@ since() { awk -v now="$EPOCHREALTIME" -v then="$1" 'BEGIN { printf "%.1f s", now
 
 figure() { printf '| %-56s | %-12s |\n' "$1" "$2"; }
 
-bench_nodes() {
+# use_bench_cluster ARGUMENT...: runs ./dev bench again with these arguments, unless it already has its own cluster.
+# That cluster is wiped at the end, so it must never be the caller's, nor share its network and ports.
+use_bench_cluster() {
   local why
-  command -v kubectl >/dev/null || die "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools"
-  need_benchmarks
   why=$(nodes_possible) || die "cannot start real nodes: $why"
-  # The cluster is wiped at the end, so it must never be the caller's, nor share its network and ports.
   if [[ ${run:?} != target/bench ]]; then
     ! grep -qsxF -- "${KEELSON_NETWORK:-}" "$run/network" || unset KEELSON_NETWORK
     ! grep -qsxF -- "${KEELSON_PORT_BASE:-}" "$run/port-base" || unset KEELSON_PORT_BASE
     exec env KEELSON_RUN=target/bench KEELSON_NETWORK="${KEELSON_NETWORK:-172.30}" \
-      KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench nodes "$@"
+      KEELSON_PORT_BASE="${KEELSON_PORT_BASE:-28500}" KEELSON_REGISTRIES=none ./dev bench "$@"
   fi
+}
+
+bench_nodes() {
+  command -v kubectl >/dev/null || die "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools"
+  use_bench_cluster nodes "$@"
+  need_benchmarks
   trap 'machines down; cluster_down --wipe' EXIT
   [[ $* == up ]] || say "this takes about ten minutes"
   figure measurement result
@@ -118,28 +123,35 @@ many_at_once() {
   figure "$((2 * pods_per_half)) pods Running, half of them on one node" "$(since "$began")"
 }
 
-# The agent of the first node.
-agent_pid() {
-  local pid
-  for pid in $(group_pids "$cluster-${nodes[0]}"); do
-    [[ $(tr '\0' ' ' 2>/dev/null <"/proc/$pid/cmdline") != *' agent --data-dir '* ]] || echo "$pid"
+# pids_in NODE PATTERN: the node's processes whose command line matches this extended regular expression.
+pids_in() {
+  local pid words
+  for pid in $(group_pids "$cluster-$1" | sort -u); do
+    ! mapfile -d '' words 2>/dev/null <"/proc/$pid/cmdline" || [[ ! ${words[*]} =~ $2 ]] || echo "$pid"
   done
 }
+
+agent_pid() { pids_in "${nodes[0]}" ' agent --data-dir '; }
 
 agent_with_pods() {
   local agent pods before
   agent=$(agent_pid)
   pods=$(kube get pods --all-namespaces --field-selector "spec.nodeName=${nodes[0]},status.phase=Running" -o name | wc -l)
-  figure "agent PSS right after starting $pods pods" "$(resident "$agent")"
+  figure "agent PSS right after starting $pods pods" "$(pss "$agent") MB"
   sleep "$idle_seconds"
   before=$(ticks "$agent")
   sleep "$idle_seconds"
   figure "idle agent with these pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - before)))"
-  figure "idle agent with these pods, PSS" "$(resident "$agent")"
+  figure "idle agent with these pods, PSS" "$(pss "$agent") MB"
   kube delete deployment here there --cascade=foreground >/dev/null
 }
 
-resident() { awk '/^Pss:/ { print int($2 / 1024) " MB" }' "/proc/$1/smaps_rollup"; }
+# pss PID...: their sum, in MB.
+pss() {
+  local pid
+  for pid; do cat "/proc/$pid/smaps_rollup" 2>/dev/null || true; done |
+    awk '/^Pss:/ { all += $2 } END { print int(all / 1024) }'
+}
 
 all_pids() {
   local name
@@ -157,7 +169,7 @@ ticks() {
 share() { awk -v ticks="$1" -v time="$idle_seconds" 'BEGIN { printf "%.1f %%", ticks / time }'; }
 
 at_rest() {
-  local agent agent_before before pids pid megabytes
+  local agent agent_before before pids
   say "waiting until the nodes are idle ..."
   sleep "$settle_seconds"
   agent=$(agent_pid)
@@ -166,7 +178,6 @@ at_rest() {
   sleep "$idle_seconds"
   figure "idle agent without pods, CPU (% of a core)" "$(share $(($(ticks "$agent") - agent_before)))"
   figure "idle cluster of three nodes, CPU (% of a core)" "$(share $(($(ticks "${pids[@]}") - before)))"
-  megabytes=$(for pid in $(all_pids); do awk '/^Pss:/ { print $2 }' "/proc/$pid/smaps_rollup" 2>/dev/null || true; done |
-    awk '{ all += $1 } END { print int(all / 1024) }')
-  figure "idle cluster of three nodes, PSS of all processes" "$megabytes MB"
+  mapfile -t pids < <(all_pids)
+  figure "idle cluster of three nodes, PSS of all processes" "$(pss "${pids[@]}") MB"
 }

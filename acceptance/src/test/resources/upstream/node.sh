@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
-# Replaces the agent of a node of ./dev up with the real kubelet and kube-proxy: node.sh PROGRAMS
+# Replaces the agent of a node of ./dev up with the real kubelet and kube-proxy: node.sh PROGRAMS [SERVER [SETTING...]]
 # Runs inside the node, with an administrator's KUBECONFIG. Keeps the agent's configuration of containerd and CNI.
+# SERVER is the address of the API server (default: this node's). Each SETTING is a line of kubelet's configuration.
 set -euo pipefail
 [[ -e /run/keelson-local-node ]] || { echo "node.sh must run inside a node of ./dev up" >&2 && exit 1; }
 programs=$1
 node=$(hostname)
 own=$(dirname "$KUBECONFIG")/$node
 address=$(hostname -i)
+server=${2:-$address}
 address6=$(ip -6 -o address show dev eth0 scope global | grep -oPm1 'inet6 \K[^/]+' || true)
 PATH=$programs:$PATH
 dns=$(kubectl -n kube-system get service kube-dns -o 'jsonpath={.spec.clusterIP}')
@@ -23,7 +25,7 @@ done
 
 # write_kubeconfig FILE TOKEN
 write_kubeconfig() {
-  kubectl --kubeconfig="$1" config set-cluster c --server="https://$address:6443" --certificate-authority="$own/../pki/ca.crt"
+  kubectl --kubeconfig="$1" config set-cluster c --server="https://$server:6443" --certificate-authority="$own/../pki/ca.crt"
   kubectl --kubeconfig="$1" config set-credentials u --token="$2"
   kubectl --kubeconfig="$1" config set-context c --cluster=c --user=u
   kubectl --kubeconfig="$1" config use-context c
@@ -53,6 +55,7 @@ maxOpenFiles: $(ulimit -Hn)
 failSwapOn: false
 imageGCHighThresholdPercent: 100
 evictionHard: {memory.available: 100Mi}
+$(printf '%s\n' "${@:3}")
 YAML
 
 # The node's init restarts a service that exits, so the agent's script must change first.
