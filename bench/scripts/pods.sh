@@ -72,10 +72,10 @@ start_pod_sides() {
   done
 }
 
-# time_scaling SIDE FROM TO: scales from or to 0 pods. Prints the milliseconds from the first change of a pod until all
-# are Ready, or gone, as a watch reports them. So the start of kubectl does not count.
+# time_scaling SIDE FROM TO: scales from or to 0 pods. Prints the milliseconds from the first change of a pod until half
+# of them are Ready, or gone, and until all are. A watch reports these, so the start of kubectl does not count.
 time_scaling() (
-  local version type name ready began='' goal=$(($2 + $3))
+  local version type name ready began='' half='' elapsed goal=$(($2 + $3))
   local -A finished=()
   version=$(kube get --raw '/api/v1/namespaces/default/pods?limit=1' | jq -r .metadata.resourceVersion)
   mkfifo "${run:?}/pod-events"
@@ -90,8 +90,10 @@ time_scaling() (
     read -r -t $pod_patience -u 3 type name ready || die "$1: no pod has changed for $pod_patience s: $(kube get pods)"
     began=${began:-$EPOCHREALTIME}
     if [[ $type == DELETED || ($3 != 0 && $ready == True) ]]; then finished[$name]=yes; fi
+    elapsed=$(((${EPOCHREALTIME//[.,]/} - ${began//[.,]/}) / 1000))
+    ((2 * ${#finished[@]} < goal)) || half=${half:-$elapsed}
   done
-  echo $(((${EPOCHREALTIME//[.,]/} - ${began//[.,]/}) / 1000))
+  echo "$half $elapsed"
 )
 
 pod_changes() {
@@ -106,25 +108,28 @@ sample() { samples[$1,$2]+=" ${3:?}"; }
 side_ticks() { ticks $(pids_in "$1" "$2"); }
 
 measure_single_pods() {
-  local i side
+  local i side times
   say "starting single pods"
   for ((i = 0; i < pod_singles; i++)); do
     for side in "${pod_sides[@]}"; do
-      sample "$side" one-start "$(time_scaling "$side" 0 1)"
-      sample "$side" one-delete "$(time_scaling "$side" 1 0)"
+      times=$(time_scaling "$side" 0 1)
+      sample "$side" one-start "${times#* }"
+      times=$(time_scaling "$side" 1 0)
+      sample "$side" one-delete "${times#* }"
     done
   done
 }
 
 # measure_many_pods SIDE start|delete
 measure_many_pods() {
-  local before time from=0 to=$pods
+  local before times from=0 to=$pods
   [[ $2 == start ]] || from=$pods to=0
   before=$(side_ticks "$1" "${side_programs[$1]}")
-  time=$(time_scaling "$1" "$from" "$to")
-  sample "$1" "$2" "$time"
+  times=$(time_scaling "$1" "$from" "$to")
+  sample "$1" "$2-half" "${times% *}"
+  sample "$1" "$2" "${times#* }"
   sample "$1" "$2-cpu" $((($(side_ticks "$1" "${side_programs[$1]}") - before) * 10))
-  say "$1: $2 $pods pods: $time ms"
+  say "$1: $2 $pods pods: ${times#* } ms"
 }
 
 # measure_idle_nodes SIDE: this side gets its pods again, so that both are measured in the same minute.
@@ -169,6 +174,7 @@ pods_table() {
   pods_row one-start 1 "one pod to Ready, ms"
   pods_row one-delete 1 "one pod deleted, ms"
   pods_row start 1000 "$pods pods to Ready, s"
+  pods_row start-half 1000 "$pods pods to Ready: the first half, s"
   pods_row start-cpu 1000 "$pods pods to Ready: agent's CPU, s"
   pods_row delete 1000 "$pods pods deleted, s"
   pods_row delete-cpu 1000 "$pods pods deleted: agent's CPU, s"
