@@ -38,6 +38,12 @@ public interface Linux {
   /** Everything that is mounted, as the process sees it; what was mounted later comes later. */
   List<Mount> mounts() throws IOException;
 
+  /**
+   * Whether another local file system is mounted at a directory. Unlike {@link #mounts}, this takes no longer on a node
+   * with many pods.
+   */
+  boolean isMountPoint(Path directory) throws IOException;
+
   /** Of the file system that a path is on. */
   Space space(Path path) throws IOException;
 

@@ -102,6 +102,13 @@ public final class NativeLinux implements Linux {
   }
 
   @Override
+  public boolean isMountPoint(Path directory) throws IOException {
+    try (var inner = OpenDirectory.open(directory); var outer = OpenDirectory.open(directory.resolve(".."))) {
+      return inner.status().mount() != outer.status().mount();
+    }
+  }
+
+  @Override
   public Space space(Path path) throws IOException {
     var answer = Memory.allocateDirect(Calls.RUNTIME, Statfs.BYTES);
     Calls.check(Calls.LIBC.statfs(bytes(path), answer), "read the file system statistics of", path);

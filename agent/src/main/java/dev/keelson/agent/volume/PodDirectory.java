@@ -33,6 +33,11 @@ record PodDirectory(Path directory) {
     return directory.resolve("volume-subpaths");
   }
 
+  /** Whether a path below {@code pods} is in the {@link #parts} of some pod. */
+  static boolean isPart(Path pods, Path path) {
+    return path.startsWith(new PodDirectory(pods.resolve(pods.relativize(path).getName(0))).parts());
+  }
+
   /** Where a part of a volume is shown, for one of the mounts of a container. */
   Path part(String volume, String container, int index) {
     return parts().resolve(volume).resolve(container).resolve(Integer.toString(index));

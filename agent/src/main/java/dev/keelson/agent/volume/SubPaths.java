@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,10 @@ final class SubPaths {
   private final Linux linux;
   private final Mounting mounting;
   private final RemoteCalls remote = new RemoteCalls(Duration.ofSeconds(30));
+  /** How many subPaths this agent has mounted. */
+  private final AtomicLong binds = new AtomicLong();
+  /** The value of {@link #binds} before the mount table last showed no subPath. */
+  private volatile long noneAt = -1;
 
   SubPaths(Linux linux) {
     this.linux = linux;
@@ -66,6 +71,7 @@ final class SubPaths {
         Files.createFile(target);
       }
       linux.bind(source.file().path(), target);
+      binds.incrementAndGet();
     } catch (NoSuchFileException missing) {
       throw new ConfigFailure("subPath " + part + " does not exist in the volume");
     } catch (LinuxFailure failure) {
@@ -103,13 +109,23 @@ final class SubPaths {
     return mounting.isRemote(volume) ? remote.call(volume, call) : call.run();
   }
 
+  /** False if no pod has a subPath, so that the mount table, which grows with the pods, need not be read. */
+  boolean mayExist() {
+    return noneAt != binds.get();
+  }
+
   /**
    * Unmounts parts that their pods have moved very deep. The mount table has the whole path, and with such a line in it
    * runc starts no container on the node. A running container is not affected, because it has its own mount.
    */
   void detachOverlong(Path pods) throws IOException {
-    for (var mount : linux.mounts()) {
-      if (mount.root().toString().length() > ROOT_CHARS_MAX && mount.target().startsWith(pods)) {
+    long before = binds.get();
+    var mounts = linux.mounts().stream().filter(mount -> mount.target().startsWith(pods)).toList();
+    if (mounts.stream().noneMatch(mount -> PodDirectory.isPart(pods, mount.target()))) {
+      noneAt = before;
+    }
+    for (var mount : mounts) {
+      if (mount.root().toString().length() > ROOT_CHARS_MAX) {
         try {
           linux.unmount(mount.target());
           LOG.warn("Unmounted subPath {}: the pod moved the directory to a path that is too long", mount.target());
@@ -125,8 +141,8 @@ final class SubPaths {
    * which may be valuable data.
    */
   void remove(PodDirectory directory) throws IOException {
-    mounting.clear(directory.parts());
     if (Files.isDirectory(directory.parts())) {
+      mounting.clear(directory.parts());
       try (var places = Files.walk(directory.parts(), PLACE_DEPTH)) {
         for (var place : places.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(place);

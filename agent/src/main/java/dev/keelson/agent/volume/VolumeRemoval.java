@@ -4,6 +4,7 @@ import dev.keelson.agent.csi.mount.CsiVolumes;
 import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.files.Mounting;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +46,9 @@ final class VolumeRemoval {
       var directory = new PodDirectory(pods.resolve(podUid));
       parts.remove(directory); // first, because a subPath keeps a driver's file system in use
       if (csi.release(podUid)) {
-        mounting.delete(directory.directory());
+        if (!Files.notExists(directory.directory())) { // each pod is removed twice: when it ends, and when it is gone
+          mounting.delete(directory.directory());
+        }
         leftBehind.remove(podUid);
       } else {
         leftBehind.add(podUid);

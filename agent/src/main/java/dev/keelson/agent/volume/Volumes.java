@@ -60,6 +60,8 @@ public final class Volumes implements AutoCloseable {
 
   /** Uids of pods that had something here when the agent started. */
   private final List<String> found;
+  /** Whether the last {@link #checkNode} has failed. */
+  private volatile boolean failing;
 
   Volumes(Path podsDirectory, ApiClient client, String nodeName, long memoryBytes, InstantSource clock, Linux linux,
       PluginDirectories plugins) throws IOException {
@@ -109,7 +111,7 @@ public final class Volumes implements AutoCloseable {
 
   /** The periodic round; see {@link VolumeRefresh#updateAll}. */
   void updateAll(Duration turn) {
-    checkNode();
+    checkNode(true);
     try {
       refresh.updateAll(turn);
       removal.retryAll();
@@ -119,12 +121,16 @@ public final class Volumes implements AutoCloseable {
   }
 
   /** Every pod needs a directory, and a mount table that the agent and the OCI runtime can read. */
-  private void checkNode() {
+  private void checkNode(boolean readsMounts) {
     try {
       pods.getFileSystem().provider().checkAccess(pods, AccessMode.WRITE);
-      parts.detachOverlong(pods);
+      if (readsMounts || failing) {
+        parts.detachOverlong(pods);
+      }
+      failing = false;
       reporting.health().working();
     } catch (IOException failed) {
+      failing = true;
       reporting.health().failing("cannot write to " + pods + " or read the mount table: " + failed);
     }
   }
@@ -150,7 +156,7 @@ public final class Volumes implements AutoCloseable {
    * tried again.
    */
   public void prepare(Pod pod) throws VolumeFailure, InterruptedException {
-    checkNode();
+    checkNode(parts.mayExist());
     busy.lock(pod.uid());
     try {
       removal.cancel(pod.uid()); // a static pod returns with the same uid
@@ -186,7 +192,7 @@ public final class Volumes implements AutoCloseable {
    */
   public List<MountPoint> mounts(Pod pod, Container container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
-    checkNode();
+    checkNode(parts.mayExist());
     busy.lock(pod.uid());
     try {
       var added = UsedVolumes.addedBy(pod, container);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A kernel that only notes what is mounted; what is opened is found by its name. */
 public final class FakeLinux implements Linux {
@@ -15,6 +16,8 @@ public final class FakeLinux implements Linux {
   /** What was mounted, as {@code type target}, and with a source or options after it. */
   public final List<String> mounted = new ArrayList<>();
 
+  /** How often the mount table was read. */
+  public final AtomicInteger tableReads = new AtomicInteger();
   private final List<Mount> mounts = new ArrayList<>();
   private boolean refusing;
   private boolean old;
@@ -85,7 +88,13 @@ public final class FakeLinux implements Linux {
 
   @Override
   public List<Mount> mounts() {
+    tableReads.incrementAndGet();
     return List.copyOf(mounts);
+  }
+
+  @Override
+  public boolean isMountPoint(Path directory) {
+    return mounts.stream().map(Mount::target).anyMatch(directory::equals);
   }
 
   @Override

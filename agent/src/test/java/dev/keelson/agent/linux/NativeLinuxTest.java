@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,20 @@ final class NativeLinuxTest {
     } finally {
       linux.unmount(target);
     }
+  }
+
+  @Test
+  void a_mount_point_is_recognized_without_the_table() throws IOException {
+    assertTrue(linux.isMountPoint(Path.of("/proc")));
+    assertFalse(linux.isMountPoint(Files.createDirectory(directory.resolve("plain"))));
+  }
+
+  @Test
+  void lines_of_the_table_may_span_buffers() throws IOException {
+    var targets = IntStream.range(0, 1_000).mapToObj(i -> Path.of("/pods/" + i)).toList();
+    var table = Files.write(directory.resolve("mountinfo"),
+        targets.stream().map(target -> "36 35 0:9 / " + target + " rw - tmpfs tmpfs rw").toList());
+    assertEquals(targets, Mount.table(table).stream().map(Mount::target).toList());
   }
 
   @Test

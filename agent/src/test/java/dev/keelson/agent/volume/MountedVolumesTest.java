@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the machine's own kernel, where it lets us mount; elsewhere it is looked at that the refusal says why. */
 final class MountedVolumesTest {
@@ -138,13 +140,18 @@ final class MountedVolumesTest {
     }
   }
 
-  @Test
-  void a_part_that_is_moved_too_deep_for_runc_leaves_the_mount_table() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_part_that_is_moved_too_deep_for_runc_leaves_the_mount_table(boolean restarts) throws Exception {
     assumeTrue(Privilege.mounts(), "mounting needs CAP_SYS_ADMIN");
     var pod = pod();
     var volumes = volumes();
     volumes.prepare(Pod.of(pod));
     volumes.mounts(Pod.of(pod), Container.of(pod.at("/spec/containers/0")), Map.of());
+    if (restarts) {
+      volumes = volumes();
+      volumes.prepare(Pod.of(pod));
+    }
     var made = data.resolve("made");
     for (int i = 0; i < 300; i++) {
       Files.move(made, Files.createDirectory(data.resolve("next")).resolve("x".repeat(250)));

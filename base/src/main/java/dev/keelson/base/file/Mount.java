@@ -1,5 +1,6 @@
 package dev.keelson.base.file;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -50,24 +51,28 @@ public record Mount(Path root, Path target, String type, String options, boolean
   /** Reads a {@code mountinfo} file. Pods choose some of the names in it, so it need not be text in any encoding. */
   public static List<Mount> table(Path mountinfo) throws IOException {
     var mounts = new ArrayList<Mount>();
-    var line = new StringBuilder();
+    var line = new ByteArrayOutputStream();
     var buffer = new byte[BUFFER_BYTES];
     int field = 0;
     try (var in = Files.newInputStream(mountinfo)) {
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        int copied = 0;
         for (int i = 0; i < length; i++) {
-          char next = (char) Byte.toUnsignedInt(buffer[i]);
+          byte next = buffer[i];
           field = next == ' ' || next == '\n' ? 0 : Math.min(field, FIELD_BYTES_MAX) + 1;
+          if (next == '\n' || field > FIELD_BYTES_MAX) {
+            line.write(buffer, copied, i - copied);
+            copied = i + 1;
+          }
           if (next == '\n') {
-            parse(line.toString()).ifPresent(mounts::add);
-            line.setLength(0);
-          } else if (field <= FIELD_BYTES_MAX) {
-            line.append(next);
+            parse(line.toString(StandardCharsets.ISO_8859_1)).ifPresent(mounts::add);
+            line.reset();
           }
         }
+        line.write(buffer, copied, length - copied);
       }
     }
-    parse(line.toString()).ifPresent(mounts::add);
+    parse(line.toString(StandardCharsets.ISO_8859_1)).ifPresent(mounts::add);
     return mounts;
   }
 
@@ -81,6 +86,9 @@ public record Mount(Path root, Path target, String type, String options, boolean
   }
 
   private static Path path(String written) {
+    if (isPlain(written)) { // a full node has hundreds of mounts, and the way below is many times slower
+      return Path.of(written);
+    }
     var bytes = ESCAPE.matcher(written)
         .replaceAll(escape -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))))
         .getBytes(StandardCharsets.ISO_8859_1);
@@ -94,5 +102,16 @@ public record Mount(Path root, Path target, String type, String options, boolean
       }
     }
     return Path.of(URI.create(uri.toString()));
+  }
+
+  /** Whether this is an absolute path in ASCII, without escapes. */
+  private static boolean isPlain(String written) {
+    for (int i = 0; i < written.length(); i++) {
+      char next = written.charAt(i);
+      if (next < ' ' || next > '~' || next == '\\') {
+        return false;
+      }
+    }
+    return written.startsWith("/");
   }
 }

@@ -20,7 +20,7 @@ public record Mounting(Linux linux) {
 
   /** Mounts a tmpfs that is never swapped out, unless one is there already; returns whether it had to. */
   public boolean memory(Path directory, String options) throws IOException {
-    boolean missing = !isMounted(directory);
+    boolean missing = !linux.isMountPoint(directory);
     if (missing) {
       try {
         linux.mountMemory(directory, options + ",noswap");
@@ -46,7 +46,7 @@ public record Mounting(Linux linux) {
 
   /** Mounts a hugetlbfs, unless one is there already; returns whether it had to. */
   public boolean hugePages(Path directory, String options) throws IOException {
-    boolean missing = !isMounted(directory);
+    boolean missing = !linux.isMountPoint(directory);
     if (missing) {
       linux.mountHugePages(directory, options);
     }
