@@ -13,12 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the files of volumes up to date, under their pod's lock. {@link Updates} decides when. Any thread. */
-record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, VolumeKinds kinds, Nfs nfs,
-    VolumeRemoval removal, Reporting reporting) {
+/**
+ * Brings the files of volumes up to date, under their pod's lock. {@link Updates} decides when. Any thread.
+ *
+ * @param roundKinds creates the kinds for one pass over all pods, which share what they read from the API
+ */
+record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, VolumeKinds kinds,
+    Supplier<VolumeKinds> roundKinds, Nfs nfs, VolumeRemoval removal, Reporting reporting) {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRefresh.class);
 
   /**
@@ -27,9 +32,10 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
    * @param turn how long the next pod waits for the previous one, whose update then continues in the background
    */
   void updateAll(Duration turn) throws InterruptedException {
+    var shared = roundKinds.get();
     for (var pod : updates.pods()) {
       if (busy.tryLock(pod.uid())) {
-        var _ = Thread.ofVirtual().name("volume update").start(() -> updateAndUnlock(pod)).join(turn);
+        var _ = Thread.ofVirtual().name("volume update").start(() -> updateAndUnlock(pod, shared)).join(turn);
       }
     }
   }
@@ -40,16 +46,16 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
     }
     try {
       busy.lock(pod.uid());
-      updateAndUnlock(pod);
+      updateAndUnlock(pod, kinds);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void updateAndUnlock(Pod pod) {
+  private void updateAndUnlock(Pod pod, VolumeKinds reading) {
     try {
       if (Files.isDirectory(PodDirectory.of(pods, pod).directory()) && !removal.isPending(pod.uid())) {
-        all(PodDirectory.of(pods, pod), pod);
+        all(PodDirectory.of(pods, pod), pod, reading);
       } else { // it has gone meanwhile, or is not there yet
         updates.forget(pod.uid());
       }
@@ -59,10 +65,10 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   }
 
   /** What cannot be read now stays as it is, whatever the reason: the pod's other volumes wait behind it. */
-  private void all(PodDirectory directory, Pod pod) {
+  private void all(PodDirectory directory, Pod pod, VolumeKinds reading) {
     for (var volume : UsedVolumes.all(pod)) {
       try {
-        kinds.of(volume).refresh(directory, pod, volume);
+        reading.of(volume).refresh(directory, pod, volume);
       } catch (Unreachable away) {
         LOG.atDebug().addKeyValue("pod", pod.uid()).log("A volume was not updated: {}", away.getMessage());
       } catch (ConfigFailure | IOException | RuntimeException failed) {

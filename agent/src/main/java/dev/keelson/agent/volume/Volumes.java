@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The volumes of a node's pods. Connects {@link VolumeSetup}, {@link VolumeRefresh}, {@link VolumeRemoval} and
@@ -80,14 +81,17 @@ public final class Volumes implements AutoCloseable {
     this.csi = new CsiVolumes(pods, plugins, client, objects, nodeName,
         new DriverHost(tokens, reporting, operations, this::released), clock);
     var ofDrivers = new DriverVolume(csi);
-    var kinds = new VolumeKinds(new Projection(objects, tokens, new NodeResources(objects, nodeName)), mounting,
-        memoryBytes, clock, nfs, ofDrivers,
-        new Claim(objects, nodeName, new ClaimGroups(pods, reporting), ofDrivers, nfs, homes));
+    var claim = new Claim(objects, nodeName, new ClaimGroups(pods, reporting), ofDrivers, nfs, homes);
+    Function<ReferencedObjects, VolumeKinds> kindsReading = reader -> new VolumeKinds(
+        new Projection(reader, tokens, new NodeResources(reader, nodeName)), mounting, memoryBytes, clock, nfs,
+        ofDrivers, claim);
+    var kinds = kindsReading.apply(objects);
     this.statistics =
         new VolumeStatistics(pods, kinds, csi, nfs, new NfsStatistics(pods, nfs, linux, clock), linux, operations);
     this.setup = new VolumeSetup(pods, kinds, parts, csi, statistics, clock);
     this.removal = new VolumeRemoval(pods, busy, parts, mounting, csi);
-    this.refresh = new VolumeRefresh(pods, busy, updates, kinds, nfs, removal, reporting);
+    this.refresh = new VolumeRefresh(
+        pods, busy, updates, kinds, () -> kindsReading.apply(objects.round()), nfs, removal, reporting);
   }
 
   /** The drivers have unpublished all volumes of the pod. */

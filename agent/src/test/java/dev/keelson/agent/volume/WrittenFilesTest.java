@@ -64,6 +64,36 @@ final class WrittenFilesTest {
   }
 
   @Test
+  void each_round_reads_an_object_once_for_all_pods() throws Exception {
+    var other = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
+    other.withObject("/metadata").put("uid", "u2");
+    var places = List.of(stage.place("{'name': 'v', 'configMap': {'name': 'm'}}"), stage.place(other));
+    for (var colour : List.of("red", "green")) {
+      stage.api.with(ResourceTypes.CONFIG_MAPS,
+          "{'metadata': {'name': 'm', 'namespace': 'ns'}, 'data': {'colour': '" + colour + "'}}");
+      stage.api.requests.set(0);
+      stage.volumes.updateAll(VolumeFixture.PATIENCE);
+      assertEquals(1, stage.api.requests.get());
+      for (var place : places) {
+        assertEquals(colour, Files.readString(place.resolve("colour")));
+      }
+    }
+  }
+
+  @Test
+  void without_sub_paths_a_pod_reads_the_mount_table_only_to_unmount() throws Exception {
+    stage.api.with(ResourceTypes.SECRETS, "{'metadata': {'name': 's', 'namespace': 'ns'}}");
+    stage.volumes.updateAll(VolumeFixture.PATIENCE);
+    stage.linux.tableReads.set(0);
+    stage.place("{'name': 'v', 'secret': {'secretName': 's'}}");
+    assertEquals(0, stage.linux.tableReads.get());
+    stage.volumes.remove("u1");
+    stage.volumes.remove("u1");
+    assertEquals(2, stage.linux.tableReads.get());
+    assertEquals(List.of(), stage.linux.mounts());
+  }
+
+  @Test
   void what_has_not_changed_is_not_written() throws Exception {
     var pod = pod("{'name': 'v', 'configMap': {'name': 'm'}}");
     var before = Files.readSymbolicLink(stage.place(pod).resolve("..data"));

@@ -20,8 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -50,13 +52,26 @@ public final class ReferencedObjects {
       List.of(Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(300));
 
   private final ApiClient client;
-  private final KnownObjects known = new KnownObjects();
+  private final KnownObjects known;
+  /** What a {@link #round} has read; empty if every read goes to the API. */
+  private final Optional<Set<Reference>> readInRound;
   /** Pods share most of their objects, so one at a time looks for what is missing. */
   private final ReentrantLock fetching = new ReentrantLock();
   private volatile boolean outage;
 
   public ReferencedObjects(ApiClient client) {
+    this(client, new KnownObjects(), Optional.empty());
+  }
+
+  private ReferencedObjects(ApiClient client, KnownObjects known, Optional<Set<Reference>> readInRound) {
     this.client = client;
+    this.known = known;
+    this.readInRound = readInRound;
+  }
+
+  /** A reader for one pass over all pods, which requests each object once, however many pods refer to it. */
+  public ReferencedObjects round() {
+    return new ReferencedObjects(client, known, Optional.of(ConcurrentHashMap.newKeySet()));
   }
 
   /** The content of a ConfigMap, sorted by key; empty if it does not exist. */
@@ -124,9 +139,13 @@ public final class ReferencedObjects {
   }
 
   private List<ObjectNode> read(Reference reference) throws InterruptedException {
+    boolean isCurrent = readInRound.filter(read -> read.contains(reference)).isPresent();
     var last = known.get(reference);
     if (last.isEmpty()) {
       return fetch(reference);
+    }
+    if (isCurrent) {
+      return last.get();
     }
     var request = new FutureTask<>(() -> fetch(reference));
     REQUESTS.execute(request);
@@ -150,6 +169,7 @@ public final class ReferencedObjects {
         : client.find(type, key).stream().toList());
     outage = false;
     known.put(reference, answer);
+    readInRound.ifPresent(read -> read.add(reference));
     return answer;
   }
 

@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An API that has what a test puts there, and can be away. */
 public final class FakeApi extends UnsupportedApi {
@@ -33,6 +34,8 @@ public final class FakeApi extends UnsupportedApi {
   /** Requests to be refused before the next is served. */
   public final Deque<Reason> refusals = new ArrayDeque<>();
 
+  /** How many requests have arrived. */
+  public final AtomicInteger requests = new AtomicInteger();
   private final Map<String, Map<ObjectKey, ObjectNode>> objects = new TreeMap<>();
   private boolean away;
   private String generated = "";
@@ -72,6 +75,7 @@ public final class FakeApi extends UnsupportedApi {
   }
 
   private void arrive() {
+    requests.incrementAndGet();
     if (away) {
       throw new Unreachable("nobody answers", new IOException("away"));
     }
