@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Starts and stops the containers of pods, and notices their end. Owned by the loop; what blocks runs elsewhere. */
 final class ContainerActions {
@@ -208,12 +209,12 @@ final class ContainerActions {
     }
   }
 
-  /** Compares with what the runtime has now: missing containers may have exited. */
-  void observe(RuntimePod pod, Inventory inventory) {
+  /** Checks those of the pod's containers that may have stopped. */
+  void observe(RuntimePod pod, Predicate<String> stopped) {
     stops.follow(pod); // No container is asked to stop while all others are still starting, or stopping already.
     var object = pod.pod();
     for (var running : pod.running()) {
-      if (!inventory.runs(running.id())) {
+      if (stopped.test(running.id())) {
         threads.startUnlessRunning(running.id(), () -> checkExit(pod, object, running));
       }
     }

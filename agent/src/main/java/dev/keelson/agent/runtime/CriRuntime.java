@@ -209,11 +209,11 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     signalSender.warn(pod, "FailedSync", "Error syncing pod: " + cause);
   }
 
-  /** Compares with what the runtime has now: what is missing there may have ended. */
-  void observe(RuntimePod pod, Inventory inventory, List<String> formerNetworks) {
-    containers.observe(pod, inventory);
+  /** Checks the pod's sandbox and containers if they may have stopped. */
+  void observe(RuntimePod pod, Relist.Stopped stopped, List<String> formerNetworks) {
+    containers.observe(pod, stopped.container());
     sandboxes.renewIfIn(pod, formerNetworks);
-    sandboxes.observe(pod, inventory);
+    sandboxes.observe(pod, stopped.sandbox());
   }
 
   /** It may have been deleted without waiting for its end. */

@@ -41,6 +41,7 @@ public final class PodNode implements AutoCloseable {
   private final PodDependencies podDependencies;
   private final PodThreads threads;
   private final Leftovers leftovers;
+  private final Relist relist;
   private final Loop loop;
   private final PodLifecycle<RuntimePod> lifecycle;
   private final CriRuntime runtime;
@@ -53,6 +54,7 @@ public final class PodNode implements AutoCloseable {
     var clock = dependencies.clock();
     this.threads = new PodThreads(executor, dependencies.fault());
     this.leftovers = new Leftovers(podDependencies, settings, before, threads, clock);
+    this.relist = new Relist(podDependencies.cri(), clock);
     var timers = new Timers(clock.instant());
     this.loop = new Loop(timers, clock, dependencies.fault());
     var made = new CompletableFuture<CriRuntime>();
@@ -160,7 +162,7 @@ public final class PodNode implements AutoCloseable {
         podDependencies.metrics().relistSkipped();
         return;
       }
-      var now = relist();
+      var now = stopped();
       loop.post(() -> lifecycle.pods().forEach(
           pod -> lifecycle.guarded(pod.pod(), () -> runtime.observe(pod, now, formerNetworks))));
     } catch (CriFailure absent) {
@@ -168,9 +170,9 @@ public final class PodNode implements AutoCloseable {
     }
   }
 
-  private Inventory relist() throws CriFailure {
+  private Relist.Stopped stopped() throws CriFailure {
     try (var _ = podDependencies.metrics().relist()) {
-      return Inventory.read(podDependencies.cri());
+      return relist.next();
     }
   }
 

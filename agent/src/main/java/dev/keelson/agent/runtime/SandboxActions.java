@@ -5,7 +5,6 @@ import dev.keelson.agent.device.plugin.AllocationFailure;
 import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodThreads.Work;
-import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.Sandbox;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
@@ -15,6 +14,7 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -158,9 +158,9 @@ final class SandboxActions {
     }
   }
 
-  /** Compares with what the runtime has now. */
-  void observe(RuntimePod pod, Inventory inventory) {
-    pod.sandboxId().filter(id -> pod.run().isSandboxed() && !inventory.isReady(id)).ifPresent(id ->
+  /** Checks the pod's sandbox if it may have stopped. */
+  void observe(RuntimePod pod, Predicate<String> stopped) {
+    pod.sandboxId().filter(id -> pod.run().isSandboxed() && stopped.test(id)).ifPresent(id ->
         threads.startUnlessRunning(id, () -> {
           if (sandboxes.isLost(id)) {
             signalSender.then(pod, () -> lost(pod, id));

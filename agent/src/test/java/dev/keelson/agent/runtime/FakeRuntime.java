@@ -65,6 +65,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A container runtime in memory, behind a real socket: calls fail and containers end by chance, as often as it is told.
@@ -80,6 +81,7 @@ final class FakeRuntime implements AutoCloseable {
   private final List<String> commands = new ArrayList<>();
   private double failureRate;
   private int made;
+  private int listed;
   private boolean startIsUnanswered;
   private StatusResponse status = StatusResponse.getDefaultInstance();
   private boolean pluginFails;
@@ -249,6 +251,17 @@ final class FakeRuntime implements AutoCloseable {
     caller.onCompleted();
   }
 
+  private <T> List<T> listed(Stream<T> items) {
+    var all = items.toList();
+    listed += all.size();
+    return all;
+  }
+
+  /** How many sandboxes and containers all lists have had. */
+  synchronized int listed() {
+    return listed;
+  }
+
   private static <T> T found(Map<String, T> all, String id) {
     var one = all.get(id);
     if (one == null) {
@@ -280,7 +293,7 @@ final class FakeRuntime implements AutoCloseable {
         var id = "s" + ++made;
         sandboxes.put(id, PodSandbox.newBuilder().setId(id).setMetadata(request.getConfig().getMetadata())
             .setCreatedAt(made).setState(pluginFails ? PodSandboxState.SANDBOX_NOTREADY : PodSandboxState.SANDBOX_READY)
-            .setRuntimeHandler(request.getRuntimeHandler()).build());
+            .putAllLabels(request.getConfig().getLabelsMap()).setRuntimeHandler(request.getRuntimeHandler()).build());
         runPlugin();
         return RunPodSandboxResponse.newBuilder().setPodSandboxId(id).build();
       });
@@ -295,7 +308,11 @@ final class FakeRuntime implements AutoCloseable {
 
     @Override
     public void listPodSandbox(ListPodSandboxRequest request, StreamObserver<ListPodSandboxResponse> caller) {
-      answer(caller, () -> ListPodSandboxResponse.newBuilder().addAllItems(sandboxes.values()).build());
+      var filter = request.getFilter();
+      answer(caller, () -> ListPodSandboxResponse.newBuilder().addAllItems(listed(sandboxes.values().stream()
+          .filter(each -> !filter.hasState() || each.getState() == filter.getState().getState())
+          .filter(each -> each.getLabelsMap().entrySet().containsAll(filter.getLabelSelectorMap().entrySet()))))
+          .build());
     }
 
     @Override
@@ -398,7 +415,9 @@ final class FakeRuntime implements AutoCloseable {
 
     @Override
     public void listContainers(ListContainersRequest request, StreamObserver<ListContainersResponse> caller) {
-      answer(caller, () -> ListContainersResponse.newBuilder().addAllContainers(containers.values()).build());
+      var filter = request.getFilter();
+      answer(caller, () -> ListContainersResponse.newBuilder().addAllContainers(listed(containers.values().stream()
+          .filter(each -> !filter.hasState() || each.getState() == filter.getState().getState()))).build());
     }
   }
 

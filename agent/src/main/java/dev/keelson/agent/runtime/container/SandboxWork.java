@@ -6,6 +6,7 @@ import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.node.HandlerFeatures;
 import dev.keelson.agent.pod.environment.DnsConfig;
 import dev.keelson.agent.pod.environment.PodDns;
+import dev.keelson.agent.runtime.config.Labels;
 import dev.keelson.agent.runtime.config.Namespaces;
 import dev.keelson.agent.runtime.config.SandboxConfig;
 import dev.keelson.agent.runtime.cri.CriFailure;
@@ -128,7 +129,7 @@ public final class SandboxWork {
    */
   private void removeFormer(String podUid) throws CriFailure {
     var sandboxes = podDependencies.cri().sandboxes();
-    for (var former : sandboxes.list()) {
+    for (var former : sandboxes.list(Labels.POD_UID, podUid)) {
       if (Inventory.podUid(former).equals(podUid)) {
         sandboxes.stopAndRemove(former.getId());
       }
@@ -235,8 +236,8 @@ public final class SandboxWork {
   /** Removes all sandboxes of a pod, including those whose creation was never confirmed. */
   public void clearAll(String podUid) throws CriFailure, InterruptedException {
     var all = new ArrayList<String>();
-    retries.until("list the pod sandboxes", () -> podDependencies.cri().sandboxes().list().stream()
-        .filter(each -> Inventory.podUid(each).equals(podUid)).map(PodSandbox::getId).forEach(all::add));
+    retries.until("list the pod sandboxes", () -> podDependencies.cri().sandboxes().list(Labels.POD_UID, podUid)
+        .stream().filter(each -> Inventory.podUid(each).equals(podUid)).map(PodSandbox::getId).forEach(all::add));
     for (var id : all) {
       clear(id);
     }

@@ -3,6 +3,9 @@ package dev.keelson.agent.runtime.cri;
 import dev.keelson.agent.runtime.cri.proto.AttachRequest;
 import dev.keelson.agent.runtime.cri.proto.Container;
 import dev.keelson.agent.runtime.cri.proto.ContainerConfig;
+import dev.keelson.agent.runtime.cri.proto.ContainerFilter;
+import dev.keelson.agent.runtime.cri.proto.ContainerState;
+import dev.keelson.agent.runtime.cri.proto.ContainerStateValue;
 import dev.keelson.agent.runtime.cri.proto.ContainerStats;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatus;
 import dev.keelson.agent.runtime.cri.proto.ContainerStatusRequest;
@@ -83,6 +86,13 @@ public final class Containers {
   public List<Container> list() throws CriFailure {
     return cri.call(RuntimeServiceGrpc.getListContainersMethod(), ListContainersRequest.getDefaultInstance())
         .getContainersList();
+  }
+
+  /** Only those in this state. */
+  public List<Container> list(ContainerState state) throws CriFailure {
+    var filter = ContainerFilter.newBuilder().setState(ContainerStateValue.newBuilder().setState(state));
+    var request = ListContainersRequest.newBuilder().setFilter(filter).build();
+    return cri.call(RuntimeServiceGrpc.getListContainersMethod(), request).getContainersList();
   }
 
   /** What each uses that runs, or has not been removed. */

@@ -3,6 +3,9 @@ package dev.keelson.agent.runtime.cri;
 import dev.keelson.agent.runtime.cri.proto.ListPodSandboxRequest;
 import dev.keelson.agent.runtime.cri.proto.PodSandbox;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxFilter;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxStateValue;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxStatus;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxStatusRequest;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxStatusResponse;
@@ -77,6 +80,21 @@ public final class Sandboxes {
   public List<PodSandbox> list() throws CriFailure {
     return cri.call(RuntimeServiceGrpc.getListPodSandboxMethod(), ListPodSandboxRequest.getDefaultInstance())
         .getItemsList();
+  }
+
+  /** Only those in this state. */
+  public List<PodSandbox> list(PodSandboxState state) throws CriFailure {
+    return list(PodSandboxFilter.newBuilder().setState(PodSandboxStateValue.newBuilder().setState(state)));
+  }
+
+  /** Only those with this label. */
+  public List<PodSandbox> list(String label, String value) throws CriFailure {
+    return list(PodSandboxFilter.newBuilder().putLabelSelector(label, value));
+  }
+
+  private List<PodSandbox> list(PodSandboxFilter.Builder filter) throws CriFailure {
+    var request = ListPodSandboxRequest.newBuilder().setFilter(filter).build();
+    return cri.call(RuntimeServiceGrpc.getListPodSandboxMethod(), request).getItemsList();
   }
 
   /** Where the runtime speaks to the pod's ports. */
