@@ -10,17 +10,26 @@ import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.ListContainersRequest;
 import dev.keelson.agent.runtime.cri.proto.ListContainersResponse;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
+import dev.keelson.agent.runtime.cri.proto.RunPodSandboxRequest;
+import dev.keelson.agent.runtime.cri.proto.RunPodSandboxResponse;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
 import dev.keelson.agent.runtime.cri.proto.StartContainerRequest;
 import dev.keelson.agent.runtime.cri.proto.StartContainerResponse;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +114,56 @@ final class CriConnectionTest {
       assertEquals(0, runtime.size());
     }
     assertEquals(bound, most);
+  }
+
+  /** Answers nothing by itself, and keeps the kind and the caller of each request. */
+  private static final class SlowPods extends RuntimeServiceGrpc.RuntimeServiceImplBase {
+    private final BlockingQueue<Map.Entry<String, StreamObserver<?>>> waiting = new LinkedBlockingQueue<>();
+
+    @Override
+    public void runPodSandbox(RunPodSandboxRequest request, StreamObserver<RunPodSandboxResponse> caller) {
+      waiting.add(Map.entry("sandbox", caller));
+    }
+
+    @Override
+    public void startContainer(StartContainerRequest request, StreamObserver<StartContainerResponse> caller) {
+      waiting.add(Map.entry("container", caller));
+    }
+  }
+
+  @Test
+  void the_start_of_a_container_overtakes_a_backlog_of_sandboxes(@TempDir Path directory) throws Exception {
+    int bound = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+    int backlog = 10;
+    var pods = new SlowPods();
+    try (var _ = new FakeRuntime(directory.resolve("cri.sock"), pods);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      Callable<?> sandbox = () -> cri.sandboxes().run(PodSandboxConfig.getDefaultInstance(), "");
+      var calls = new ArrayDeque<StreamObserver<?>>();
+      for (int i = 0; i < bound; i++) {
+        Thread.startVirtualThread(new FutureTask<>(sandbox));
+        calls.add(pods.waiting.take().getValue());
+      }
+      for (int i = 0; i < backlog; i++) {
+        runUntilBlocked(sandbox);
+      }
+      runUntilBlocked(Executors.callable(() -> start(cri)));
+      var order = new ArrayList<String>();
+      for (int i = 0; i <= backlog; i++) {
+        calls.remove().onError(Status.ABORTED.asRuntimeException());
+        var next = pods.waiting.take();
+        order.add(next.getKey());
+        calls.add(next.getValue());
+      }
+      assertEquals(1, order.indexOf("container"), order::toString);
+    }
+  }
+
+  private static void runUntilBlocked(Callable<?> call) {
+    var thread = Thread.startVirtualThread(new FutureTask<>(call));
+    while (thread.getState() != Thread.State.WAITING) {
+      Thread.onSpinWait();
+    }
   }
 
   private static void start(Cri cri) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -38,6 +39,8 @@ public final class Cri implements AutoCloseable {
   private static final Duration TURN_MAX = Duration.ofSeconds(20);
 
   private final Semaphore making = new Semaphore(MAKING_MAX, true);
+  /** Held while waiting for {@link #making}, so that its queue has at most one of {@link #callAfterOthers}. */
+  private final ReentrantLock entrance = new ReentrantLock(true);
   private final UnixChannel channel;
   private volatile Consumer<String> removals = id -> {};
   private volatile Optional<RuntimeMetrics> metrics = Optional.empty();
@@ -114,6 +117,24 @@ public final class Cri implements AutoCloseable {
   /** For what makes the machine work: few of these run at once, and waiting does not count as their time. */
   <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     making.acquireUninterruptibly();
+    return callInTurn(method, request, limit);
+  }
+
+  /**
+   * Like {@link #callThrottled}, for the first step of a pod. Later steps overtake a backlog of these, so that pods
+   * become ready one after another, instead of all at the end.
+   */
+  <Q, A> A callAfterOthers(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
+    entrance.lock();
+    try {
+      making.acquireUninterruptibly();
+    } finally {
+      entrance.unlock();
+    }
+    return callInTurn(method, request, limit);
+  }
+
+  private <Q, A> A callInTurn(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     var turn = new CompletableFuture<Boolean>().completeOnTimeout(false, TURN_MAX.toSeconds(), TimeUnit.SECONDS);
     var _ = turn.thenRun(making::release);
     try {

@@ -39,7 +39,7 @@ public final class Sandboxes {
    */
   public String run(PodSandboxConfig config, String handler) throws CriFailure {
     var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler).build();
-    return cri.callThrottled(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, MAKING).getPodSandboxId();
+    return cri.callAfterOthers(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, MAKING).getPodSandboxId();
   }
 
   public PodSandboxStatus status(String id) throws CriFailure {
