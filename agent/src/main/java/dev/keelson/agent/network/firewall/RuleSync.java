@@ -48,6 +48,11 @@ public final class RuleSync implements AutoCloseable {
     /** Called after a change. */
     void apply() throws IOException, InterruptedException;
 
+    /** How long further changes are collected before the next {@link #apply}. */
+    default Duration pauseAfterChange(Instant now) {
+      return Duration.ZERO;
+    }
+
     /** Writes all rules again, in case somebody else has changed them. */
     void rewrite() throws IOException, InterruptedException;
 
@@ -105,6 +110,9 @@ public final class RuleSync implements AutoCloseable {
         boolean news = changed.tryAcquire(Math.min(healing.toMillis(), WATCH.toMillis()), TimeUnit.MILLISECONDS);
         changed.drainPermits();
         healed = work(news, healed);
+        if (news) {
+          Thread.sleep(work.pauseAfterChange(clock.instant()));
+        }
       }
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();

@@ -23,6 +23,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -130,6 +131,13 @@ public final class ServiceProxy implements AutoCloseable {
   }
 
   private final class Writing implements RuleSync.Work {
+    private final RoundLimit limit = new RoundLimit();
+
+    @Override
+    public Duration pauseAfterChange(Instant now) {
+      return limit.pauseAfterRound(now);
+    }
+
     @Override
     public void apply() throws ToolFailure, InterruptedException {
       metrics.measure(this::writeChanges);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class RuleSyncTest {
@@ -36,6 +37,34 @@ class RuleSyncTest {
       release.countDown();
       assertEquals("working", reports.nextHealth());
       assertTrue(rounds.isWorking());
+    }
+  }
+
+  @Test
+  void the_next_change_is_written_after_the_pause_that_the_work_asks_for() throws Exception {
+    var began = new LinkedBlockingQueue<Long>();
+    var pause = Duration.ofMillis(100);
+    var work = new RuleSync.Work() {
+      @Override
+      public void apply() {
+        began.add(System.nanoTime());
+      }
+
+      @Override
+      public Duration pauseAfterChange(Instant now) {
+        return pause;
+      }
+
+      @Override
+      public void rewrite() {}
+    };
+    try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), () -> Instant.EPOCH,
+        new SampleReporter().reporter())) {
+      rounds.begin(CompletableFuture.completedFuture(null));
+      rounds.news();
+      long first = began.take();
+      rounds.news();
+      assertTrue(began.take() - first >= pause.toNanos());
     }
   }
 

@@ -1,0 +1,31 @@
+package dev.keelson.agent.network.proxy;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Limits how often the rules of Services are written. Each round starts programs on every node, so a large rollout must
+ * not cause one for each pod. A few changes in a row, as when one pod replaces another, are written at once. One
+ * thread.
+ */
+final class RoundLimit {
+  /** The default of kube-proxy's minSyncPeriod. */
+  static final Duration PERIOD = Duration.ofSeconds(1);
+  /** How many rounds may follow each other without a pause, after a quiet time. */
+  static final int BURST = 10;
+
+  /** When the rounds so far would have ended, had each taken one period. */
+  private Instant paidUntil = Instant.MIN;
+
+  /** Counts a round, and returns how long to collect changes before the next. */
+  Duration pauseAfterRound(Instant now) {
+    var owed = paidUntil.isAfter(now) ? Duration.between(now, paidUntil).plus(PERIOD) : PERIOD;
+    var pause = owed.minus(PERIOD.multipliedBy(BURST - 1));
+    if (pause.compareTo(PERIOD) > 0) { // the clock was set back
+      paidUntil = now.plus(PERIOD.multipliedBy(BURST));
+      return PERIOD;
+    }
+    paidUntil = now.plus(owed);
+    return pause.isNegative() ? Duration.ZERO : pause;
+  }
+}
