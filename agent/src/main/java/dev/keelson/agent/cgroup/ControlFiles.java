@@ -2,6 +2,7 @@ package dev.keelson.agent.cgroup;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -93,9 +94,13 @@ final class ControlFiles {
 
   /** Its files go with it: the kernel knows no other way. Containers may have added groups, with any bytes as names. */
   static void remove(Path directory) throws IOException {
-    for (var child : groups(directory)) {
-      remove(child);
+    try {
+      Files.deleteIfExists(directory);
+    } catch (FileSystemException busy) { // few groups have children, and finding them takes a call for each file
+      for (var child : groups(directory)) {
+        remove(child);
+      }
+      Files.deleteIfExists(directory);
     }
-    Files.deleteIfExists(directory);
   }
 }
