@@ -5,11 +5,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A process of hollow nodes; closing it ends it. */
 public final class HollowNodes implements AutoCloseable {
   private static final Duration REGISTRATION_MAX = Duration.ofMinutes(10);
+  private static final int SMALL_MAX = 1_000;
+  /** One process holds all pods. Pauses of its default collector would count as the time that they take to start. */
+  private static final List<String> LARGE_JVM = List.of("env", "KEELSON_HEAP=4g",
+      "KEELSON_JAVA_OPTS=-XX:-UseSerialGC -XX:+UseG1GC -Xms4g -XX:TieredStopAtLevel=4");
 
   private final MemberProcess process;
   private final Path log;
@@ -23,8 +28,10 @@ public final class HollowNodes implements AutoCloseable {
   public static HollowNodes start(Path program, int count, Path kubeconfig, Path under, Time time)
       throws IOException, InterruptedException {
     var log = Files.createTempFile(under, "keelson-hollow-", ".log");
-    var process = MemberProcess.start(List.of(program.toString(), "hollow", "--nodes=" + count,
-        "--kubeconfig=" + kubeconfig, "--events=false"), log, "all nodes are registered", time);
+    var command = new ArrayList<>(count > SMALL_MAX ? LARGE_JVM : List.<String>of());
+    command.addAll(
+        List.of(program.toString(), "hollow", "--nodes=" + count, "--kubeconfig=" + kubeconfig, "--events=false"));
+    var process = MemberProcess.start(command, log, "all nodes are registered", time);
     var nodes = new HollowNodes(process, log);
     try {
       process.awaitReady(REGISTRATION_MAX);
