@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Adoption;
@@ -19,6 +20,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The controller of Deployments. */
@@ -30,6 +32,7 @@ public final class DeploymentController implements Controller {
   private final Orphans<ReplicaSet> orphans;
   private final Expectations expectations;
   private final Adoption<ReplicaSet> adoption;
+  private final Gathering gathering;
   private final Instant since;
 
   public DeploymentController(ControllerContext context) {
@@ -40,6 +43,7 @@ public final class DeploymentController implements Controller {
     orphans = new Orphans<>(sets);
     expectations = new Expectations(sets, context.clock());
     adoption = new Adoption<>(context.client(), Deployment.TYPE, ReplicaSet.TYPE);
+    gathering = new Gathering(context.clock());
     since = context.clock().instant();
   }
 
@@ -50,8 +54,16 @@ public final class DeploymentController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.onEach(Deployment.TYPE);
-    sources.on(ReplicaSet.TYPE, this::ownersOf);
+    sources.on(Deployment.TYPE, (before, after) -> {
+      var key = ObjectKey.of(after.or(() -> before).orElseThrow());
+      if (before.map(old -> old.metadata().generation()).equals(after.map(now -> now.metadata().generation()))) {
+        gathering.wake(sources, key);
+      } else {
+        sources.wake(key);
+      }
+    });
+    sources.on(ReplicaSet.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
+        .flatMap(this::ownersOf).distinct().forEach(key -> gathering.wake(sources, key)));
     sources.on(Pod.TYPE, this::recreatedBy);
   }
 

@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
@@ -30,6 +31,7 @@ public final class EndpointSliceController implements Controller {
 
   private final Lister<Service> services;
   private final Lister<Pod> pods;
+  private final Gathering gathering;
   private final Lister<Node> nodes;
   private final ServiceHints hints;
   private final SliceWriter slices;
@@ -39,6 +41,7 @@ public final class EndpointSliceController implements Controller {
   public EndpointSliceController(ControllerContext context) {
     this.services = context.informers().of(Service.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
+    this.gathering = new Gathering(context.clock());
     this.nodes = context.informers().of(Node.TYPE);
     this.hints = new ServiceHints(nodes::all, context.events());
     this.slices = new SliceWriter(context.client(), context.informers().of(EndpointSlice.TYPE), context.clock(), NAME);
@@ -60,9 +63,10 @@ public final class EndpointSliceController implements Controller {
       }
       sources.wake(key);
     });
-    sources.on(Pod.TYPE, new PodListener(sources, services));
-    sources.on(EndpointSlice.TYPE, slice -> slices.isManaged(slice)
-        ? Stream.of(new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice))) : Stream.empty());
+    sources.on(Pod.TYPE, new PodListener(sources, services, gathering, true));
+    sources.on(EndpointSlice.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
+        .filter(slices::isManaged).map(slice -> new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice)))
+        .forEach(key -> gathering.wake(sources, key)));
     sources.on(Node.TYPE, (before, after) -> {
       if (!before.map(SliceEndpoints::zone).equals(after.map(SliceEndpoints::zone))) {
         Stream.of(before, after).flatMap(Optional::stream).flatMap(this::servicesOn).distinct()

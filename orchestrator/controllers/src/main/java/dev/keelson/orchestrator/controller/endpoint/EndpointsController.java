@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsPlan.Subsets;
@@ -13,6 +14,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Maintains the Endpoints of services with a selector. */
@@ -24,12 +26,14 @@ public final class EndpointsController implements Controller {
   private final ApiClient client;
   private final Lister<Service> services;
   private final Lister<Pod> pods;
+  private final Gathering gathering;
   private final Lister<Endpoints> endpoints;
 
   public EndpointsController(ControllerContext context) {
     this.client = context.client();
     this.services = context.informers().of(Service.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
+    this.gathering = new Gathering(context.clock());
     this.endpoints = context.informers().of(Endpoints.TYPE);
   }
 
@@ -43,9 +47,10 @@ public final class EndpointsController implements Controller {
     sources.onEach(Service.TYPE);
     // Endpoints without a service belong to somebody else, unless their service was deleted while this controller was
     // not running.
-    sources.on(Endpoints.TYPE, object -> Stream.of(ObjectKey.of(object))
-        .filter(key -> services.get(key).isPresent() || TriggerTime.isOn(object)));
-    sources.on(Pod.TYPE, new PodListener(sources, services));
+    sources.on(Endpoints.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
+        .filter(object -> services.get(ObjectKey.of(object)).isPresent() || TriggerTime.isOn(object))
+        .forEach(object -> gathering.wake(sources, ObjectKey.of(object))));
+    sources.on(Pod.TYPE, new PodListener(sources, services, gathering, false));
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.keelson.orchestrator.controller.endpoint;
 
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
+import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Duration;
@@ -16,8 +18,13 @@ final class PodListener implements ObjectListener<Pod> {
 
   private final Sources sources;
   private final Lister<Service> services;
+  private final Gathering gathering;
+  private final boolean routes;
 
-  PodListener(Sources sources, Lister<Service> services) {
+  /** @param routes whether proxies follow what the controller writes */
+  PodListener(Sources sources, Lister<Service> services, Gathering gathering, boolean routes) {
+    this.routes = routes;
+    this.gathering = gathering;
     this.sources = sources;
     this.services = services;
   }
@@ -27,7 +34,14 @@ final class PodListener implements ObjectListener<Pod> {
     if (before.map(Backends::traits).equals(after.map(Backends::traits))) {
       return;
     }
+    // Requests to a pod that has stopped serving fail, so that is never put off for the sake of other changes.
+    boolean urgent =
+        routes && before.filter(PodListener::isReady).isPresent() && after.filter(PodListener::isReady).isEmpty();
     Stream.of(before, after).flatMap(Optional::stream).flatMap(pod -> Backends.servicesOf(pod, services)).distinct()
-        .forEach(service -> sources.wakeAfter(service, GATHERING));
+        .forEach(service -> sources.wakeAfter(service, urgent ? GATHERING : gathering.delay(service, GATHERING)));
+  }
+
+  private static boolean isReady(Pod pod) {
+    return Pods.isReady(pod) && !pod.isDeleting();
   }
 }

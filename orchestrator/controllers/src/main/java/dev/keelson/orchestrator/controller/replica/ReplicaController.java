@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Adoption;
@@ -39,6 +40,7 @@ public final class ReplicaController implements Controller {
   private final Expectations expectations;
   private final Adoption<Pod> adoption;
   private final ReplicaActions actions;
+  private final Gathering gathering;
 
   public ReplicaController(ReplicaKind kind, ControllerContext context) {
     this.kind = kind;
@@ -49,6 +51,7 @@ public final class ReplicaController implements Controller {
     expectations = new Expectations(pods, context.clock());
     adoption = new Adoption<>(context.client(), kind.type(), Pod.TYPE);
     actions = new ReplicaActions(context, expectations);
+    gathering = new Gathering(context.clock());
   }
 
   @Override
@@ -60,7 +63,7 @@ public final class ReplicaController implements Controller {
   public void watch(Sources sources) {
     sources.on(kind.type(), (before, after) -> after.or(() -> before).map(ObjectKey::of).ifPresent(key -> {
       if (before.isPresent() && after.filter(owner -> isEcho(before.get(), owner)).isPresent()) {
-        sources.wakeAfter(key, rest(key, RESTS_AFTER_UPDATE));
+        sources.wakeAfter(key, gathering.delay(key, rest(key, RESTS_AFTER_UPDATE)));
       } else {
         sources.wake(key);
       }
@@ -69,8 +72,12 @@ public final class ReplicaController implements Controller {
       int rests = before.isPresent() && after.filter(Pods::isActive).isPresent() ? RESTS_AFTER_UPDATE : 1;
       // The new version names the same controller, unless the references have changed.
       before.filter(old -> after.filter(pod -> hasSameController(old, pod)).isEmpty())
-          .ifPresent(old -> ownersOf(old).forEach(key -> sources.wakeAfter(key, rest(key, rests))));
-      after.ifPresent(pod -> ownersOf(pod).forEach(key -> sources.wakeAfter(key, rest(key, rests))));
+          .ifPresent(old -> ownersOf(old).forEach(key ->
+              sources.wakeAfter(key, Pods.isActive(old) ? rest(key, rests) : gathering.delay(key, rest(key, rests)))));
+      // Only the loss of a pod is urgent; other changes mostly concern the status.
+      boolean lost = before.filter(Pods::isActive).isPresent() && after.filter(Pods::isActive).isEmpty();
+      after.ifPresent(pod -> ownersOf(pod).forEach(key ->
+          sources.wakeAfter(key, lost ? rest(key, rests) : gathering.delay(key, rest(key, rests)))));
     });
   }
 

@@ -1,0 +1,54 @@
+package dev.keelson.orchestrator.controller;
+
+import dev.keelson.orchestrator.client.ObjectKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Delays a controller's reports while many of its objects change at once. Replacing a pod changes it six times within a
+ * second, and writing each step to its ReplicaSet, Deployment and endpoints costs more than the pod itself. A few
+ * objects, however often they change, are not delayed. Any thread.
+ */
+public final class Gathering {
+  private static final Duration WINDOW = Duration.ofSeconds(1);
+  private static final int UNDELAYED_KEYS_MAX = 20;
+  private static final int KEYS_MAX = 60;
+  private static final Duration DELAY_PER_KEY = Duration.ofMillis(25);
+
+  private final InstantSource clock;
+  private final Set<ObjectKey> keys = new HashSet<>();
+  private Instant windowStart = Instant.MIN;
+  private int keysBefore;
+
+  public Gathering(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Notes a change, and wakes its key: at once, unless many change. */
+  public void wake(Sources sources, ObjectKey key) {
+    var delay = delay(key, Duration.ZERO);
+    if (delay.isZero()) {
+      sources.wake(key);
+    } else {
+      sources.wakeAfter(key, delay);
+    }
+  }
+
+  /** Notes a change, and returns how long its key should wait: {@code usual}, or up to a second if that is longer. */
+  public synchronized Duration delay(ObjectKey key, Duration usual) {
+    var now = clock.instant();
+    if (now.isBefore(windowStart) || !now.isBefore(windowStart.plus(WINDOW))) {
+      keysBefore = now.isBefore(windowStart.plus(WINDOW).plus(WINDOW)) ? keys.size() : 0;
+      keys.clear();
+      windowStart = now;
+    }
+    if (keys.size() < KEYS_MAX) {
+      keys.add(key);
+    }
+    var delay = DELAY_PER_KEY.multipliedBy(Math.max(keys.size(), keysBefore) - (long) UNDELAYED_KEYS_MAX);
+    return delay.compareTo(usual) > 0 ? delay : usual;
+  }
+}
