@@ -1,15 +1,11 @@
 package dev.keelson.orchestrator.client.https;
 
+import dev.keelson.base.time.SystemTime;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,39 +13,37 @@ import org.jspecify.annotations.Nullable;
  * for each request, so a restarted server would get a TLS handshake from every informer of every node. Any thread.
  */
 final class ConnectGate {
-  private final Duration waitMax;
-  /** Completes with the failure to connect, if there is one. */
-  private final AtomicReference<@Nullable CompletableFuture<Optional<IOException>>> attempt = new AtomicReference<>();
+  private final Duration turn;
   private volatile boolean connected;
+
+  // From here on: guarded by the lock.
+  private boolean trying;
+  private long triedNanos;
+  private long failures;
+  private @Nullable IOException failure;
 
   interface Exchange<T> {
     T run() throws IOException, InterruptedException;
   }
 
-  /** @param waitMax after which the others go ahead, because the first request may be a slow one */
-  ConnectGate(Duration waitMax) {
-    this.waitMax = waitMax;
+  /** @param turn after which one more request goes ahead, because the first may be a slow one */
+  ConnectGate(Duration turn) {
+    this.turn = turn;
   }
 
   <T> T pass(Exchange<T> exchange) throws IOException, InterruptedException {
-    if (connected) {
-      return run(exchange);
-    }
-    var own = new CompletableFuture<Optional<IOException>>();
-    var other = attempt.compareAndExchange(null, own);
-    if (other != null) {
-      await(other);
-      return run(exchange);
-    }
-    Optional<IOException> failure = Optional.empty();
+    boolean tries = !connected && awaitTurn();
     try {
-      return run(exchange);
-    } catch (ConnectException | HttpConnectTimeoutException unreachable) {
-      failure = Optional.of(unreachable);
-      throw unreachable;
+      T response = exchange.run();
+      connected = true;
+      return response;
+    } catch (IOException broken) {
+      failed(broken);
+      throw broken;
     } finally {
-      attempt.set(null);
-      own.complete(failure);
+      if (tries) {
+        endTurn();
+      }
     }
   }
 
@@ -58,26 +52,35 @@ final class ConnectGate {
     connected = false;
   }
 
-  private <T> T run(Exchange<T> exchange) throws IOException, InterruptedException {
-    try {
-      T response = exchange.run();
-      connected = true;
-      return response;
-    } catch (IOException failed) {
-      disconnected();
-      throw failed;
+  /** Returns false if another has connected. Shares its failure to connect: this request was never sent either. */
+  private synchronized boolean awaitTurn() throws IOException, InterruptedException {
+    long failuresBefore = failures;
+    while (!connected) {
+      if (failure != null && failures != failuresBefore) {
+        throw failure;
+      }
+      long now = SystemTime.CLOCK.monotonicNanos();
+      long left = turn.toNanos() - (now - triedNanos);
+      if (!trying || left <= 0) {
+        trying = true;
+        triedNanos = now;
+        return true;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return false;
+  }
+
+  private synchronized void failed(IOException broken) {
+    connected = false;
+    if (broken instanceof ConnectException || broken instanceof HttpConnectTimeoutException) {
+      failure = broken;
+      failures++;
     }
   }
 
-  /** Shares a failure to connect, which also tells the caller that its own request was never sent. */
-  private void await(CompletableFuture<Optional<IOException>> other) throws IOException, InterruptedException {
-    try {
-      var failure = other.get(waitMax.toNanos(), TimeUnit.NANOSECONDS);
-      if (failure.isPresent()) {
-        throw failure.get();
-      }
-    } catch (TimeoutException | ExecutionException _) {
-      // This request opens a connection of its own, if there still is none.
-    }
+  private synchronized void endTurn() {
+    trying = false;
+    notifyAll();
   }
 }
