@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.StoreWatch;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -181,7 +182,9 @@ final class Feed implements AutoCloseable {
 
   /** Returns false if the revision was compacted before the last page was read. */
   private boolean list() throws InterruptedException {
-    Optional<Moment> listed = pages.everything(prefix);
+    var trees = new ArrayList<Object>();
+    Optional<Moment> listed = pages.everything(prefix, entry ->
+        entry.parsed().filter(_ -> entry.length() <= Limits.TREE_HELD_BYTES_MAX).ifPresent(trees::add));
     if (listed.isEmpty()) {
       return false;
     }
@@ -200,7 +203,20 @@ final class Feed implements AutoCloseable {
     pending.addAll(missed);
     notifyWatchers();
     Thread.ofVirtual().name("cool " + prefix).start(() -> next.entries().forEach(Entry::cool));
+    if (trees.size() >= Limits.TREES_HELD_MIN) {
+      Thread.ofVirtual().name("hold " + prefix).start(() -> hold(trees));
+    }
     return true;
+  }
+
+  /** Authorization and informers want the same trees next, and entries do not keep theirs alive. */
+  private static void hold(List<Object> trees) {
+    try {
+      Thread.sleep(Limits.TREES_HELD);
+    } catch (InterruptedException _) {
+      // Then they are parsed again.
+    }
+    Reference.reachabilityFence(trees);
   }
 
   private void restart(Moment next) {

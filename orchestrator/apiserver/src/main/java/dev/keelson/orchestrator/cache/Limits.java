@@ -7,6 +7,11 @@ final class Limits {
   /** How long the first reader of a resource waits for its objects: 150,000 of them take some seconds. */
   static final Duration FIRST_LIST_MAX = Duration.ofSeconds(20);
 
+  /** After the list of a large resource, the trees of its small objects are kept for those who read them next. */
+  static final Duration TREES_HELD = Duration.ofSeconds(30);
+  static final int TREES_HELD_MIN = 10_000;
+  static final int TREE_HELD_BYTES_MAX = 16 << 10;
+
   /** Without a change there is nothing to do; the feed looks up so often that nothing of it can be seen. */
   static final Duration IDLE = Duration.ofHours(1);
 

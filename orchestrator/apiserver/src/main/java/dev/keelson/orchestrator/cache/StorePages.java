@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.storage.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,13 +29,18 @@ final class StorePages {
 
   /** All current objects; empty if the revision was compacted between pages, so the caller must retry. */
   Optional<Moment> everything(String prefix) {
+    return everything(prefix, _ -> { });
+  }
+
+  /** @param each gets each entry as soon as it is decoded */
+  Optional<Moment> everything(String prefix, Consumer<Entry> each) {
     var entries = new ArrayList<Entry>();
     PageQuery query = PageQuery.first(prefix, Limits.PAGE_ROWS);
     while (true) {
       if (!(store.page(query) instanceof PageAnswer.Page page)) {
         return Optional.empty();
       }
-      entries.addAll(decoded(page.objects()));
+      page.objects().forEach(object -> decoded(object).ifPresent(each.andThen(entries::add)));
       long revision = query.revision() == 0 ? page.revision() : query.revision();
       if (!page.more()) {
         return Optional.of(new Moment(revision, Entries.of(entries)));

@@ -11,6 +11,7 @@ final class AnswerOutput extends OutputStream {
   private final PacedStream stream;
   private byte[] piece = new byte[Limits.PIECE_BYTES];
   private int filled;
+  private long sent;
 
   AnswerOutput(PacedStream stream) {
     this.stream = stream;
@@ -39,7 +40,8 @@ final class AnswerOutput extends OutputStream {
   private void send() throws IOException {
     try {
       stream.write(filled == piece.length ? piece : Arrays.copyOf(piece, filled));
-      piece = new byte[Limits.PIECE_BYTES];
+      sent += filled;
+      piece = new byte[sent < Limits.LONG_BYTES_MIN ? Limits.PIECE_BYTES : Limits.LONG_PIECE_BYTES];
       filled = 0;
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();

@@ -16,5 +16,9 @@ final class Limits {
   /** Pieces of long answers: what the socket takes in one go, more or less. */
   static final int PIECE_BYTES = 64 << 10;
 
+  /** After each piece, the thread of a busy server waits for its turn again. So a long answer gets larger ones. */
+  static final int LONG_BYTES_MIN = 1 << 20;
+  static final int LONG_PIECE_BYTES = 256 << 10;
+
   private Limits() {}
 }

@@ -155,6 +155,11 @@ public final class Entry {
     return known;
   }
 
+  /** The tree of {@link #shared}, if it has been parsed and is still there. */
+  public Optional<ObjectNode> parsed() {
+    return Optional.ofNullable(shared).map(WeakReference::get);
+  }
+
   /** The complete object as a frozen tree, parsed now. */
   public ObjectNode whole() {
     return FrozenTrees.parse(bytes());
