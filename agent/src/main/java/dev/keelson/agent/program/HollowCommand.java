@@ -4,6 +4,7 @@ import dev.keelson.agent.hollow.HollowCluster;
 import dev.keelson.agent.hollow.HollowSettings;
 import dev.keelson.agent.hollow.HollowVolumes;
 import dev.keelson.agent.hollow.Latency;
+import dev.keelson.agent.hollow.SpreadTransport;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
@@ -12,6 +13,7 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Option;
     footer = {"", "Example: keelson hollow --nodes=100 --kubeconfig=/var/lib/keelson/pki/admin.conf"})
 public final class HollowCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(HollowCommand.class);
+  /** Pods and heartbeats may each use this many, and a connection carries 64. */
+  private static final int IN_FLIGHT_PER_CONNECTION = 32;
 
   @Option(names = "--nodes", paramLabel = "COUNT", defaultValue = "1",
       description = "Number of nodes (default: ${DEFAULT-VALUE}).")
@@ -113,8 +117,11 @@ public final class HollowCommand implements Callable<Integer> {
     var capacity = Map.of("cpu", cpu, "memory", memory, "pods", pods, "ephemeral-storage", "100Gi");
     var settings = new HollowSettings(nodes, prefix, capacity, latency, events, inFlightMax);
     long chance = seed == null ? ForwardClock.SYSTEM.millis() : seed;
-    var transport = parts.add(ServerRing.read(kubeconfigs, "kubelet"));
-    var client = new RestClient(transport);
+    var connections = new ArrayList<ServerRing>();
+    do {
+      connections.add(parts.add(ServerRing.read(kubeconfigs, "kubelet")));
+    } while (connections.size() * IN_FLIGHT_PER_CONNECTION < inFlightMax);
+    var client = new RestClient(new SpreadTransport(connections));
     var random = new Random(chance);
     parts.add(HollowCluster.start(client, settings, ForwardClock.SYSTEM, random, fault::complete));
     if (volumes) {

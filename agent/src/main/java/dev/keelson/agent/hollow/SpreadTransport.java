@@ -1,0 +1,25 @@
+package dev.keelson.agent.hollow;
+
+import dev.keelson.orchestrator.client.Transport;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Uses several connections in turn, because each carries only a limited number of requests at a time. Any thread. */
+public final class SpreadTransport implements Transport {
+  private final List<Transport> connections;
+  private final AtomicInteger sent = new AtomicInteger();
+
+  public SpreadTransport(List<? extends Transport> connections) {
+    this.connections = List.copyOf(connections);
+  }
+
+  @Override
+  public Answer send(Request request) {
+    return connections.get(Math.floorMod(sent.getAndIncrement(), connections.size())).send(request);
+  }
+
+  @Override
+  public Flow open(Request request) {
+    return connections.getFirst().open(request);
+  }
+}
