@@ -25,6 +25,9 @@ import java.util.function.Consumer;
  */
 public record FleetBench(Path program, Path under, int nodes, int pods, Window idle, Duration rolloutMax, Time time,
     Consumer<String> progress) {
+  /** Real nodes do not wait for each other's requests. */
+  private static final String CONCURRENT = "--requests-in-flight=96";
+
   /** Runs the work, and looks at the members meanwhile. */
   public interface Observer {
     void observe(Cluster members, Work work) throws IOException, InterruptedException;
@@ -45,7 +48,7 @@ public record FleetBench(Path program, Path under, int nodes, int pods, Window i
     var name = side.serverName();
     try (var plane = side.startControlPlane(1, under, time)) {
       long began = time.monotonicNanos();
-      try (var _ = HollowNodes.start(program, nodes, plane.kubeconfig(0), under, time)) {
+      try (var _ = HollowNodes.start(program, nodes, plane.kubeconfig(0), under, time, CONCURRENT)) {
         figures.add(name, "nodes registered, s", time.secondsSince(began));
         progress.accept("measuring " + name + " at rest");
         var rest = Rest.measure(plane.pids(0), under, idle, time);
@@ -66,7 +69,7 @@ public record FleetBench(Path program, Path under, int nodes, int pods, Window i
     var applications = FleetWorkload.of(pods);
     int half = applications.size() / 2;
     try (var cluster = KubeCluster.start(program, 1, under, time);
-        var _ = HollowNodes.start(program, nodes, cluster.kubeconfig(0), under, time);
+        var _ = HollowNodes.start(program, nodes, cluster.kubeconfig(0), under, time, CONCURRENT);
         var run = new FleetRun(this, cluster, (_, _) -> { })) {
       run.rollOut(applications.subList(0, half));
       observer.observe(cluster.members(), () -> run.rollOut(applications.subList(half, applications.size())));

@@ -12,6 +12,8 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -160,24 +162,32 @@ final class FleetRun implements AutoCloseable {
   private void restart() throws IOException, InterruptedException {
     long began = time.monotonicNanos();
     plane.restart(0);
-    while (!isReady()) {
-      if (time.secondsSince(began) > STEP_MAX.toSeconds()) {
-        throw new IOException("the server was not ready " + STEP_MAX.toSeconds() + " s after its restart");
+    var client = new RestClient(clients.getFirst());
+    repeat(began, () -> {
+      if (clients.getFirst().send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() != 200) {
+        throw Refusals.unavailable("/readyz fails");
       }
-      time.pause(BETWEEN_PROBES);
-    }
+    });
     figures.accept("restart to ready, s", time.secondsSince(began));
-    await(create(AFTER_RESTART));
+    created += AFTER_RESTART.pods();
+    repeat(began, () -> AFTER_RESTART.create(client));
     census.await(created, STEP_MAX);
     figures.accept("restart to " + AFTER_RESTART.pods() + " new pods Running, s", time.secondsSince(began));
     figures.accept("after the restart: private MB", Memory.of(plane.pids(0)).privateBytes() / 1e6);
   }
 
-  private boolean isReady() {
-    try {
-      return clients.getFirst().send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() == 200;
-    } catch (Unreachable _) {
-      return false;
+  /** A restarted server is busy with all nodes at once. */
+  private void repeat(long restarted, Runnable request) throws IOException, InterruptedException {
+    while (true) {
+      try {
+        request.run();
+        return;
+      } catch (Refusal | Unreachable failed) {
+        if (time.secondsSince(restarted) > STEP_MAX.toSeconds()) {
+          throw new IOException("requests still fail " + STEP_MAX.toSeconds() + " s after the restart", failed);
+        }
+        time.pause(BETWEEN_PROBES);
+      }
     }
   }
 

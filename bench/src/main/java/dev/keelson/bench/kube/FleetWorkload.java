@@ -25,12 +25,12 @@ final class FleetWorkload {
       if (isFirst) {
         var made = Namespace.empty();
         made.editMetadata().setName(namespace);
-        client.create(Namespace.TYPE, "", made);
+        client.createIfAbsent(Namespace.TYPE, "", made);
       }
       if (hasService) {
-        client.create(ResourceTypes.SERVICES, namespace, Manifests.service(name));
+        client.createIfAbsent(ResourceTypes.SERVICES, namespace, Manifests.service(name));
       }
-      client.create(ResourceTypes.DEPLOYMENTS, namespace, Manifests.deployment(name, pods));
+      client.createIfAbsent(ResourceTypes.DEPLOYMENTS, namespace, Manifests.deployment(name, pods));
     }
   }
 

@@ -25,12 +25,13 @@ public final class HollowNodes implements AutoCloseable {
   }
 
   /** Returns when all nodes are registered. */
-  public static HollowNodes start(Path program, int count, Path kubeconfig, Path under, Time time)
+  public static HollowNodes start(Path program, int count, Path kubeconfig, Path under, Time time, String... flags)
       throws IOException, InterruptedException {
     var log = Files.createTempFile(under, "keelson-hollow-", ".log");
     var command = new ArrayList<>(count > SMALL_MAX ? LARGE_JVM : List.<String>of());
     command.addAll(
         List.of(program.toString(), "hollow", "--nodes=" + count, "--kubeconfig=" + kubeconfig, "--events=false"));
+    command.addAll(List.of(flags));
     var process = MemberProcess.start(command, log, "all nodes are registered", time);
     var nodes = new HollowNodes(process, log);
     try {
