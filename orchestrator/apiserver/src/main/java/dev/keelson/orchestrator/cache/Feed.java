@@ -215,8 +215,9 @@ final class Feed implements AutoCloseable {
       Thread.sleep(Limits.TREES_HELD);
     } catch (InterruptedException _) {
       // Then they are parsed again.
+    } finally {
+      Reference.reachabilityFence(trees);
     }
-    Reference.reachabilityFence(trees);
   }
 
   private void restart(Moment next) {

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.Map;
 
 /** Matches the labels of objects with the selectors of Services. */
