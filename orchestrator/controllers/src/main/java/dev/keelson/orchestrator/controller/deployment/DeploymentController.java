@@ -62,8 +62,9 @@ public final class DeploymentController implements Controller {
         sources.wake(key);
       }
     });
+    // Both versions are noted before a key is woken.
     sources.on(ReplicaSet.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
-        .flatMap(this::ownersOf).distinct().forEach(key -> gathering.wake(sources, key)));
+        .flatMap(this::ownersOf).distinct().toList().forEach(key -> gathering.wake(sources, key)));
     sources.on(Pod.TYPE, this::recreatedBy);
   }
 
