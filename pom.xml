@@ -63,17 +63,17 @@
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <grpc.version>1.85.1</grpc.version>
     <grpc.plugin.version>1.83.1</grpc.plugin.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <jnr-ffi.version>2.3.4</jnr-ffi.version>
+    <jnr-ffi.version>2.3.7</jnr-ffi.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jackson.version>2.22.4</jackson.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
@@ -81,23 +81,23 @@
     <re2j.version>1.8</re2j.version>
     <java-diff-utils.version>4.12</java-diff-utils.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-codec.version>1.22.0</commons-codec.version>
+    <commons-codec.version>1.22.1</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <kubernetes-client-java.version>27.0.0</kubernetes-client-java.version>
-    <jetcd.version>0.8.6</jetcd.version>
+    <kubernetes-client-java.version>27.0.1</kubernetes-client-java.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- jqwik stays at 1.9.3: see docs/decisions/0002-dependencies.md. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <!-- JUnit tags that a plain run excludes; ./dev test has a flag for each. -->
     <tests.excluded>soak,machines</tests.excluded>
