@@ -587,6 +587,11 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
         </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

@@ -226,6 +226,27 @@
           </execution>
         </executions>
       </plugin>
+      <!-- target/bom.json lists the jars. scripts/package.sh completes it. -->
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <skipNotDeployed>false</skipNotDeployed>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The part of etcdctl that is in C, and the AOT caches: tests start hundreds of processes, and with these the
            product starts in half the time. -->
       <plugin>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# package.sh PRODUCT DIRECTORY [ARCHITECTURE]: writes the .deb, the .tar.gz and the etcd image of a built product, and
-# prints their paths.
+# package.sh PRODUCT DIRECTORY [ARCHITECTURE]: writes the .deb, the .tar.gz, the etcd image and the CycloneDX list of
+# components of a built product, and prints their paths.
 # Needs a JDK 25 (KEELSON_JAVA_HOME), dpkg-deb, a C compiler and a static busybox; not root. The same product and tools
 # give the same bytes. For arm64 on amd64, it also needs apt, a cross compiler and qemu-user.
 set -euo pipefail
@@ -14,7 +14,7 @@ die() {
 }
 
 (($# == 2 || $# == 3)) || die "usage: package.sh PRODUCT DIRECTORY [ARCHITECTURE]"
-[[ -x $1/bin/keelson ]] || die "$1 is not a built product; run ./dev build"
+[[ -x $1/bin/keelson && -f $1/../bom.json ]] || die "$1 is not a built product; run ./dev build"
 [[ -x $1/lib/native/keelson-guard ]] || die "$1 has no guard; install gcc and libc6-dev, and run ./dev build"
 home=$(readlink -f "$1")
 mkdir -p "$2"
@@ -63,6 +63,10 @@ host_runtime=$tree/runtime
 
 run_class() {
   "$host_runtime/bin/java" "${java_options[@]}" "$@"
+}
+
+run_bundled() {
+  "${emulator[@]}" "$tree/runtime/bin/java" "${java_options[@]}" "$@"
 }
 
 run_program() {
@@ -185,9 +189,10 @@ date=$(date -d "@$SOURCE_DATE_EPOCH" +%F)
 
 write_manual &
 manual=$!
-# The notices name the version of the Java that writes them.
-"${emulator[@]}" "$tree/runtime/bin/java" "${java_options[@]}" dev.keelson.dist.manual.Notices "$tree" $sources \
-  >"$tree/share/doc/THIRD-PARTY-NOTICES"
+# Both name the version of the Java that writes them.
+run_bundled dev.keelson.dist.manual.Notices "$tree" $sources >"$tree/share/doc/THIRD-PARTY-NOTICES"
+run_bundled dev.keelson.dist.manual.BillOfMaterials "$home/../bom.json" console/web/package-lock.json $sources \
+  >"$work/$name.cdx.json"
 run_class dev.keelson.images.product.ProductImages "$tree" "$version" images/src/main/c/pause.c "$work/$image" \
   ${system:+"$system"} >&2
 wait $manual
@@ -197,8 +202,8 @@ tar=$!
 write_deb
 wait $tar
 
-rm -f "$output"/keelson_*_"$architecture".{deb,tar.gz} "$output"/keelson-etcd_*_"$architecture".oci.tar
-for file in "$name.deb" "$name.tar.gz" "$image"; do
+rm -f "$output"/keelson_*_"$architecture".{deb,tar.gz,cdx.json} "$output"/keelson-etcd_*_"$architecture".oci.tar
+for file in "$name.deb" "$name.tar.gz" "$image" "$name.cdx.json"; do
   mv "$work/$file" "$output"
   echo "$output/$file"
 done

@@ -48,6 +48,10 @@ public final class Packages {
     return file("keelson", architecture, ".tar.gz");
   }
 
+  static Path billOfMaterials() {
+    return file("keelson", HOST, ".cdx.json");
+  }
+
   public static Path etcdImage() {
     return etcdImage(HOST);
   }

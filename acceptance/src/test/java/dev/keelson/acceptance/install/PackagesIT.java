@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.acceptance.cluster.OutOfTime;
 import dev.keelson.acceptance.cluster.Ports;
 import dev.keelson.acceptance.cluster.ServerProcess;
@@ -117,6 +118,34 @@ final class PackagesIT {
           grep -qF "$text" "$notices" || echo "$text"
         done
         """));
+  }
+
+  @Test
+  void the_list_of_components_has_every_jar_the_libraries_of_the_console_and_java() throws IOException {
+    var bill = new ObjectMapper().readTree(Packages.billOfMaterials().toFile());
+    assertEquals("CycloneDX", bill.path("bomFormat").asText());
+    assertEquals(Packages.version(), bill.at("/metadata/component/version").asText().replace("-SNAPSHOT", ""));
+    var listed = bill.path("components").valueStream()
+        .map(component -> component.path("name").asText() + "-" + component.path("version").asText()).toList();
+    // Three of BouncyCastle's jars are packed as one, and keelson-dist is the subject of the list.
+    var jars = shell("ls 'the tree/lib' | grep '[.]jar$' | grep -v ^keelson-dist | sed s/^bouncycastle/bcprov-jdk18on/");
+    assertEquals(List.of(), jars.lines().filter(jar -> listed.stream().noneMatch(jar::startsWith)).toList());
+    assertTrue(listed.contains("OpenJDK-" + Runtime.version()), listed.toString());
+    var urls = String.join(" ", bill.path("components").findValuesAsText("purl"));
+    for (var url : List.of("pkg:npm/%40xterm/xterm@", "pkg:npm/preact@", "pkg:maven/info.picocli/picocli@")) {
+      assertTrue(urls.contains(url), url);
+    }
+    assertFalse(urls.contains("junit") || urls.contains("eslint"), urls);
+  }
+
+  @Test
+  void checksums_cover_the_packages_and_reveal_a_changed_one() {
+    var output = shell("""
+        mkdir sums && cp "$DEB" "$TAR" sums && "${DEB%/*}/../../scripts/checksums.sh" sums >/dev/null
+        cd sums && echo >>"${TAR##*/}"
+        ! sha256sum --check SHA256SUMS 2>/dev/null
+        """);
+    assertEquals(Packages.deb().getFileName() + ": OK\n" + Packages.tar().getFileName() + ": FAILED", output);
   }
 
   /** A missing module would show only when the class that needs it is first used. */

@@ -16,14 +16,6 @@ import java.util.zip.ZipFile;
 /** Prints the third-party notices for the jars and the Java runtime that an installed tree really has. */
 public final class Notices {
   private static final Pattern LEGAL_FILE = Pattern.compile("(?i).*(licen[sc]e|notice|copying)[^/.]*(\\.txt|\\.md)?");
-  private static final String NATIVE = "-";
-
-  /** A line of third-party.txt. */
-  private record Component(String jars, String name, String license, String copyright, String page) {
-    boolean has(Path jar) {
-      return jar.getFileName().toString().matches("(" + jars + ")-\\d.*");
-    }
-  }
 
   private final StringBuilder summary = new StringBuilder("Keelson includes the following third-party software.\n");
   /** Each text once, with the places that it comes from. */
@@ -38,9 +30,7 @@ public final class Notices {
   }
 
   static String of(Path tree, Path sources) throws IOException {
-    var components = Files.readAllLines(sources.resolve("third-party.txt")).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" \\| ", -1))
-        .map(field -> new Component(field[0], field[1], field[2], field[3], field[4])).toList();
+    var components = ThirdParty.readAll(sources);
     var jars = files(tree.resolve("lib")).stream().filter(file -> file.toString().endsWith(".jar")).toList();
     var unknown = jars.stream().filter(jar -> components.stream().noneMatch(component -> component.has(jar)))
         .map(jar -> jar.getFileName().toString()).filter(name -> !name.startsWith("keelson-")).toList();
@@ -50,9 +40,9 @@ public final class Notices {
     var notices = new Notices();
     for (var component : components) {
       var own = jars.stream().filter(component::has).toList();
-      if (!own.isEmpty() || component.jars.equals(NATIVE)) {
-        notices.add(component, own, component.license.equals("Apache-2.0") ? tree.resolve("LICENSE")
-            : sources.resolve("licenses/" + component.license + ".txt"));
+      if (!own.isEmpty() || component.isNative()) {
+        notices.add(component, own, component.license().equals("Apache-2.0") ? tree.resolve("LICENSE")
+            : sources.resolve("licenses/" + component.license() + ".txt"));
       }
     }
     for (var jar : jars) {
@@ -62,11 +52,11 @@ public final class Notices {
     return notices.text();
   }
 
-  private void add(Component component, List<Path> jars, Path license) throws IOException {
+  private void add(ThirdParty component, List<Path> jars, Path license) throws IOException {
     summary.append("\n%s <%s>\n  Copyright (c) %s\n  License: %s\n"
-        .formatted(component.name, component.page, component.copyright, component.license));
+        .formatted(component.name(), component.page(), component.copyright(), component.license()));
     jars.forEach(jar -> summary.append("  lib/").append(jar.getFileName()).append('\n'));
-    addText("License " + component.license, Files.readAllBytes(license));
+    addText("License " + component.license(), Files.readAllBytes(license));
   }
 
   private void addLegalFiles(Path jar) throws IOException {

@@ -1,6 +1,6 @@
 /**
- * Generates the man pages and shell completions of the packages from the picocli model, and the third-party notices.
- * Runs when the packages are built.
+ * Generates the man pages and shell completions of the packages from the picocli model, the third-party notices and
+ * the list of components. Runs when the packages are built.
  *
  * <p>No shared state. Must not know: what any command does.
  */
