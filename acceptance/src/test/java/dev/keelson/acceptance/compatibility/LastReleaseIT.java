@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The data, the history and a backup of the last release open whole. {@link ReleasesIT} has the earlier releases. */
+/** The data, the history and a backup of the last release open whole. {@link ReleasesIT} upgrades under load. */
 @Tag("core")
 final class LastReleaseIT {
   private static final String COMMIT = "d8067c05";

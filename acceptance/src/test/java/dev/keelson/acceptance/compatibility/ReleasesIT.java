@@ -49,6 +49,7 @@ final class ReleasesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String FIRST = "0d0422f";
   private static final String SECOND = "8c994a69";
+  private static final String THIRD = "d8067c05";
   private static final String NEWER_DATA = "written in another format .*keelson-data-format 3";
 
   private final Map<String, Release> releases = new HashMap<>();
@@ -56,7 +57,7 @@ final class ReleasesIT {
   @BeforeAll
   @Timeout(1_800)
   void build(@TempDir Path directory) {
-    releases.putAll(Stream.of(FIRST, SECOND).parallel()
+    releases.putAll(Stream.of(FIRST, SECOND, THIRD).parallel()
         .collect(Collectors.toMap(commit -> commit, commit -> Release.build(commit, directory))));
   }
 
@@ -144,8 +145,8 @@ final class ReleasesIT {
     var member = cluster.member(1);
     put(member, "applied-after-the-format");
     member.kill();
-    for (var release : releases.values()) {
-      assertRefuses(member, release.etcd(), NEWER_DATA);
+    for (var commit : List.of(FIRST, SECOND)) {
+      assertRefuses(member, requireNonNull(releases.get(commit)).etcd(), NEWER_DATA);
     }
     member.changeExecutable(Program.ours().executable());
     member.restart();
@@ -205,6 +206,30 @@ final class ReleasesIT {
         assertLeaderRestartsUnnoticed(servers);
       }
       assertRotationKeepsOut(release, servers);
+    }
+  }
+
+  /** The third release reads format 3, so servers can return to it also after that format is in use. */
+  @Test
+  void servers_with_encrypted_secrets_go_forward_and_back_without_a_lost_request(@TempDir Path home) throws Exception {
+    var release = requireNonNull(releases.get(THIRD)).keelson();
+    try (var servers = new Servers(home)) {
+      servers.start(release);
+      var encrypted = servers.get(0).administer(release, "secrets", "rotate", "--timeout=3m");
+      assertEquals(0, encrypted.exit(), encrypted::toString);
+      var objects = SampleObjects.create(servers.get(0));
+      var load = new Load("up-", (ordinal, name) -> createConfigMap(servers.get(ordinal), name), servers::logs);
+      try (load) {
+        for (var program : List.of(Program.keelson(), release, Program.keelson())) {
+          for (int ordinal : List.of(0, 1, 2)) {
+            load.replacing(ordinal, () -> servers.restart(ordinal, program));
+            assertEquals(objects, SampleObjects.read(servers.get(ordinal)));
+          }
+        }
+      }
+      load.assertNothingLost(configMaps(servers.get(1)));
+      var status = status(servers.get(0));
+      assertTrue(Pattern.compile("Versions: +all .*; data format 3").matcher(status).find(), status);
     }
   }
 
