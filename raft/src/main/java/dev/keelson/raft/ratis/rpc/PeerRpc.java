@@ -98,8 +98,7 @@ public final class PeerRpc implements RaftServerRpc {
   private PeerRpc(Parts parts, RaftServer server) {
     this.parts = parts;
     this.votes = new DurableVotes(parts.files::forceNames);
-    this.offers = new ReceivedOffers(() -> isApplying(parts.appenders.division()),
-        () -> parts.appenders.division().getRaftConf().getLogEntryIndex());
+    this.offers = new ReceivedOffers(() -> ReceivedOffers.Member.of(parts.appenders.division()));
     parts.peerListener.on(Method.APPEND, bytes -> handle(
         AppendEntriesRequestProto.parser(), bytes, AppendEntriesRequestProto::getServerRequest,
         request -> append(server, request, bytes.length)));
@@ -236,10 +235,6 @@ public final class PeerRpc implements RaftServerRpc {
     return space.isDone() ? written : written.thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
         ? space.thenApply(_ -> reply)
         : CompletableFuture.completedFuture(reply));
-  }
-
-  private static boolean isApplying(RaftServer.Division self) {
-    return self.getInfo().getLastAppliedIndex() < self.getRaftLog().getLastCommittedIndex();
   }
 
   /** In the log or, when that begins later, in the state. */

@@ -2,10 +2,10 @@ package dev.keelson.raft.ratis.rpc;
 
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
@@ -14,18 +14,32 @@ import org.apache.ratis.util.function.CheckedFunction;
  * a lock. A refused offer is repeated by the leader. Any thread.
  */
 final class ReceivedOffers {
-  private final BooleanSupplier isApplying;
-  private final LongSupplier configurationIndex;
-  private final AtomicBoolean saving = new AtomicBoolean();
-  private volatile LogEntryProto saved = LogEntryProto.getDefaultInstance();
-
   /**
+   * What an offer is compared with.
+   *
    * @param isApplying whether committed entries are still to be applied
    * @param configurationIndex of the configuration that Ratis uses
+   * @param configurationTerm of that configuration's entry, or 0 if the log does not have it
    */
-  ReceivedOffers(BooleanSupplier isApplying, LongSupplier configurationIndex) {
-    this.isApplying = isApplying;
-    this.configurationIndex = configurationIndex;
+  record Member(long term, long commitIndex, boolean isApplying, long configurationIndex, long configurationTerm) {
+    static Member of(RaftServer.Division self) {
+      var log = self.getRaftLog();
+      long commitIndex = log.getLastCommittedIndex();
+      long index = self.getRaftConf().getLogEntryIndex();
+      var entry = index < 0 ? null : log.getTermIndex(index);
+      return new Member(self.getInfo().getCurrentTerm(), commitIndex,
+          self.getInfo().getLastAppliedIndex() < commitIndex, index, entry == null ? 0 : entry.getTerm());
+    }
+  }
+
+  private final Supplier<Member> member;
+  private final AtomicBoolean saving = new AtomicBoolean();
+  private volatile LogEntryProto saved = LogEntryProto.getDefaultInstance();
+  /** Of the leader that offered it; the entry itself has none. */
+  private volatile long savedTerm;
+
+  ReceivedOffers(Supplier<Member> member) {
+    this.member = member;
   }
 
   /** If so, the member must take no entries: one of them may be a change of members. */
@@ -36,18 +50,38 @@ final class ReceivedOffers {
   <R> R pass(InstallSnapshotRequestProto offer, CheckedFunction<InstallSnapshotRequestProto, R, IOException> ratis)
       throws IOException {
     LogEntryProto configuration = offer.getLastRaftConfigurationLogEntryProto();
-    if (configuration.equals(saved) && configuration.getIndex() == configurationIndex.getAsLong()) {
-      return ratis.apply(offer.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+    var self = member.get();
+    if (configuration.equals(saved) && configuration.getIndex() == self.configurationIndex()) {
+      return ratis.apply(withoutConfiguration(offer));
     }
-    if (isApplying.getAsBoolean() || !saving.compareAndSet(false, true)) {
+    if (self.isApplying() || !saving.compareAndSet(false, true)) {
       throw new IOException("this member is still applying its log or saving an earlier offer");
     }
     try {
+      if (isLate(offer, member.get())) {
+        return ratis.apply(withoutConfiguration(offer));
+      }
       R reply = ratis.apply(offer);
       saved = configuration;
+      savedTerm = offer.getLeaderTerm();
       return reply;
     } finally {
       saving.set(false);
     }
+  }
+
+  /**
+   * Ratis takes the configuration of any offer, even from a former leader, and forgets all later ones. It may forget
+   * only those that an earlier leader has left uncommitted.
+   */
+  private boolean isLate(InstallSnapshotRequestProto offer, Member self) {
+    long inUse = self.configurationIndex();
+    long inUseTerm = Math.max(self.configurationTerm(), saved.getIndex() == inUse ? savedTerm : 0);
+    return offer.getLeaderTerm() < self.term() || (offer.getLastRaftConfigurationLogEntryProto().getIndex() < inUse
+        && (inUse <= self.commitIndex() || inUseTerm >= offer.getLeaderTerm()));
+  }
+
+  private static InstallSnapshotRequestProto withoutConfiguration(InstallSnapshotRequestProto offer) {
+    return offer.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
   }
 }

@@ -10,12 +10,18 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
 
 final class ReceivedOffersTest {
+  private static final long LEADER_TERM = 2;
+
   private boolean applying;
   private long inUse = 5;
-  private final ReceivedOffers offers = new ReceivedOffers(() -> applying, () -> inUse);
+  private long inUseTerm;
+  private long committed;
+  private long term = LEADER_TERM;
+  private final ReceivedOffers offers =
+      new ReceivedOffers(() -> new ReceivedOffers.Member(term, committed, applying, inUse, inUseTerm));
 
   private static InstallSnapshotRequestProto offer(long index) {
-    return InstallSnapshotRequestProto.newBuilder()
+    return InstallSnapshotRequestProto.newBuilder().setLeaderTerm(LEADER_TERM)
         .setLastRaftConfigurationLogEntryProto(LogEntryProto.newBuilder().setIndex(index)).build();
   }
 
@@ -30,6 +36,30 @@ final class ReceivedOffersTest {
     inUse = 3;
     assertTrue(writes(5));
     assertTrue(writes(6));
+  }
+
+  @Test
+  void an_older_configuration_replaces_only_one_that_an_earlier_leader_left_uncommitted() throws IOException {
+    inUseTerm = LEADER_TERM;
+    assertFalse(writes(4));
+    inUseTerm = LEADER_TERM - 1;
+    committed = 5;
+    assertFalse(writes(4));
+    committed = 4;
+    assertTrue(writes(4));
+  }
+
+  @Test
+  void an_offer_that_another_has_overtaken_changes_no_configuration() throws IOException {
+    assertTrue(writes(9));
+    inUse = 9;
+    assertFalse(writes(7));
+  }
+
+  @Test
+  void a_former_leader_changes_no_configuration() throws IOException {
+    term = LEADER_TERM + 1;
+    assertFalse(writes(6));
   }
 
   @Test
