@@ -43,7 +43,7 @@ record UndoStep(JsonNode json) {
   }
 
   List<String> lines() {
-    return Stream.of(Stream.of(title()), changes().map(change -> "  " + HistoryText.title(change)), diff(),
+    return Stream.of(Stream.of(title()), changes().map(change -> "  " + HistoryText.title(change)), shownDiff(),
         sentences("conflicts", "Conflict: "), sentences("warnings", "Warning: ")).flatMap(lines -> lines).toList();
   }
 
@@ -82,11 +82,20 @@ record UndoStep(JsonNode json) {
   }
 
   private List<String> changedLines() {
-    return diff().filter(line -> line.startsWith("+") || line.startsWith("-")).toList();
+    return diff(side("live"), side("result")).filter(line -> line.startsWith("+") || line.startsWith("-")).toList();
   }
 
-  private Stream<String> diff() {
-    return HistoryText.diff("now", side("live"), "after the undo", side("result")).stream();
+  /** A plan can include Secrets that the user has not asked to see. */
+  private Stream<String> shownDiff() {
+    if (!json.at("/object/group").asText().isEmpty() || !json.at("/object/resource").asText().equals("secrets")) {
+      return diff(side("live"), side("result"));
+    }
+    return diff(side("live").map(live -> MaskedSecret.of(live, json.path("result"), "before")),
+        side("result").map(result -> MaskedSecret.of(result, json.path("live"), "after")));
+  }
+
+  private static Stream<String> diff(Optional<ObjectNode> live, Optional<ObjectNode> result) {
+    return HistoryText.diff("now", live, "after the undo", result).stream();
   }
 
   private Optional<ObjectNode> side(String field) {

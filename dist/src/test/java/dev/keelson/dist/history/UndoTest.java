@@ -83,6 +83,18 @@ final class UndoTest {
   }
 
   @Test
+  void the_values_of_a_secret_are_written_but_not_shown() throws IOException {
+    plans.add(step("update", "a", 1, "czNjcmV0").replace("configmaps", "secrets")
+        .replace("\"data\": {", "\"data\": {\"same\": \"czNjcmV0\", ").replace("\"uid\"",
+            "\"annotations\": {\"kubectl.kubernetes.io/last-applied-configuration\": \"czNjcmV0\"}, \"uid\""));
+    undo().run(false, false, _ -> true);
+    var shown = out.toString();
+    assertTrue(shown.contains("   same: '***'\n-  k: '*** (before)'\n+  k: '*** (after)'\n"), shown);
+    assertFalse(shown.contains("czNjcmV0") || shown.contains("old"), shown);
+    assertTrue(bodies.getLast().contains("\"same\":\"czNjcmV0\",\"k\":\"old\""), bodies::toString);
+  }
+
+  @Test
   void nothing_is_applied_without_consent_or_if_one_dry_run_fails() {
     planThreeSteps();
     assertTrue(failure(false).contains("give --yes"));
