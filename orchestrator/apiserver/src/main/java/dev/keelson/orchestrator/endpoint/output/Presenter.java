@@ -84,8 +84,13 @@ public final class Presenter {
       stream(call, served, acceptance, listing);
       return;
     }
-    var objects = new ArrayList<ObjectNode>();
-    listing.items().forEach(entry -> objects.add(entry.tree()));
+    var budget = new ListBudget(Runtime.getRuntime().maxMemory());
+    var entries = new ArrayList<Entry>();
+    for (var entry : listing.items()) {
+      budget.spend(entry.length());
+      entries.add(entry);
+    }
+    var objects = entries.stream().map(Entry::tree).toList();
     call.reply(200, list(
         call, served, acceptance.form(), metadata(listing), served.versions().fromStored(objects)));
   }
