@@ -41,6 +41,7 @@ final class MachineParts {
         return unit == Unit.SERVER && (auditsToJournal || AUDIT_EVENT.matcher(text).find()) ? logLines(text) : text;
       }));
     }
+    parts.add(new Part("logs/keelson-upgrade.log", () -> journal(commands, "--unit=keelson-upgrade", LOG_LINES)));
     parts.add(new Part("logs/kernel.log", () -> journal(commands, "_TRANSPORT=kernel", KERNEL_LINES)));
     var containerd = installation.agentData().resolve("containerd.log");
     if (Files.exists(containerd)) {

@@ -109,7 +109,8 @@ final class SupportBundleTest {
     KNOWN.forEach(secret -> assertFalse(everything.contains(secret), secret));
     List.of("0123456789abcdef", "old-commented-secret", "url-pass", "option-pass")
         .forEach(secret -> assertFalse(everything.contains(secret), secret));
-    for (var name : List.of("logs/keelson-server.log", "logs/containerd.log", "status/status.txt", "missing.txt")) {
+    for (var name : List.of("logs/keelson-server.log", "logs/keelson-upgrade.log", "logs/containerd.log",
+        "status/status.txt", "missing.txt")) {
       assertHas(files, name, "found [redacted] and [redacted] and");
     }
     assertHas(files, "config/settings.txt", "max-pods: 50  # " + root.resolve("etc/keelson/config.yaml") + ", line 3");
