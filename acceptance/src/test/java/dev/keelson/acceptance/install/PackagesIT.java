@@ -128,7 +128,7 @@ final class PackagesIT {
     var listed = bill.path("components").valueStream()
         .map(component -> component.path("name").asText() + "-" + component.path("version").asText()).toList();
     // Three of BouncyCastle's jars are packed as one, and keelson-dist is the subject of the list.
-    var jars = shell("ls 'the tree/lib' | grep '[.]jar$' | grep -v ^keelson-dist | sed s/^bouncycastle/bcprov-jdk18on/");
+    var jars = shell("cd 'the tree/lib' && ls *.jar | sed '/^keelson-dist/d; s/^bouncycastle/bcprov-jdk18on/'");
     assertEquals(List.of(), jars.lines().filter(jar -> listed.stream().noneMatch(jar::startsWith)).toList());
     assertTrue(listed.contains("OpenJDK-" + Runtime.version()), listed.toString());
     var urls = String.join(" ", bill.path("components").findValuesAsText("purl"));

@@ -4,7 +4,6 @@ import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.disk.OpenFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** Copies a log to which a running member may be appending. */

@@ -15,7 +15,6 @@ import dev.keelson.setup.config.Program;
 import dev.keelson.setup.config.Setting;
 import dev.keelson.setup.config.Value;
 import dev.keelson.setup.machine.MachineLayout;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
