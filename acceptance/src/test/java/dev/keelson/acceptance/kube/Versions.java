@@ -19,8 +19,9 @@ final class Versions {
 
   /** The plain kubectl can be of any version. */
   static boolean allows(Entry entry, Tool tool, String printed) {
+    var lines = printed.lines().toList();
     return expected(entry, tool).equals(printed)
-        || (tool.label().equals("kubectl") && entry.others().containsValue(printed.lines().toList()));
+        || (tool.label().equals("kubectl") && (entry.answer().equals(lines) || entry.others().containsValue(lines)));
   }
 
   /** With what each tool has printed. What most print needs no label. */
