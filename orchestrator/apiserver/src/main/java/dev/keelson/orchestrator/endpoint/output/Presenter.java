@@ -84,15 +84,9 @@ public final class Presenter {
       stream(call, served, acceptance, listing);
       return;
     }
-    var budget = new ListBudget(Runtime.getRuntime().maxMemory());
-    var entries = new ArrayList<Entry>();
-    for (var entry : listing.items()) {
-      budget.spend(entry.length());
-      entries.add(entry);
-    }
-    var objects = entries.stream().map(Entry::tree).toList();
-    call.reply(200, list(
-        call, served, acceptance.form(), metadata(listing), served.versions().fromStored(objects)));
+    var bounded = new BoundedList<Entry>(Runtime.getRuntime().maxMemory(), Entry::length, batch -> list(call, served,
+        acceptance.form(), metadata(listing), served.versions().fromStored(batch.stream().map(Entry::tree).toList())));
+    call.reply(200, bounded.of(listing.items()));
   }
 
   private void audit(ApiCall call, Served served, Listing listing) {
