@@ -82,7 +82,7 @@ final class Services {
   ApiClient api() {
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, arguments) -> switch (method.getName()) {
-          case "list" -> new ObjectPage(((ResourceType) arguments[0]).plural().equals("services")
+          case "listForCache" -> new ObjectPage(((ResourceType) arguments[0]).plural().equals("services")
               ? services : slices, "1");
           case "watch" -> new Silence();
           default -> throw new UnsupportedOperationException(method.getName());
