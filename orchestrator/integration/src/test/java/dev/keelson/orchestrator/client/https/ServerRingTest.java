@@ -74,6 +74,25 @@ class ServerRingTest {
   }
 
   @Test
+  void a_patient_client_outlasts_a_stall_that_ends_another() throws Exception {
+    try (var api = LiveApi.start(directory); var wire = new Wire(api.address().getPort())) {
+      var config = Kubeconfig.read(kubeconfig(api, "wired", wire.port()));
+      try (var usual = new HttpsTransport(config, "tester", Duration.ofSeconds(1)); var patient =
+          new HttpsTransport(config, "tester", Duration.ofMillis(200), PATIENT, new ServerAddress(config.server()))) {
+        for (var transport : List.of(usual, patient)) {
+          retried(() -> new RestClient(transport).get(ResourceTypes.NAMESPACES, DEFAULT));
+        }
+        wire.stall();
+        var namespace =
+            CompletableFuture.supplyAsync(() -> new RestClient(patient).get(ResourceTypes.NAMESPACES, DEFAULT));
+        assertThrows(Unreachable.class, () -> new RestClient(usual).get(ResourceTypes.NAMESPACES, DEFAULT));
+        wire.resume();
+        assertEquals("default", Metadata.name(namespace.get()));
+      }
+    }
+  }
+
+  @Test
   void a_request_that_the_client_aborts_says_so() throws Exception {
     try (var api = LiveApi.start(directory); var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var transport = new HttpsTransport(Kubeconfig.read(kubeconfig(api, "mute", mute.getLocalPort())), "tester");
@@ -205,11 +224,12 @@ class ServerRingTest {
     }
   }
 
-  /** Leads to a server, and swallows everything once it is cut. */
+  /** Leads to a server, delays everything while it is stalled, and swallows everything once it is cut. */
   private static final class Wire implements AutoCloseable {
     private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int server;
     private volatile boolean cut;
+    private volatile CompletableFuture<Boolean> flowing = CompletableFuture.completedFuture(true);
 
     Wire(int server) throws IOException {
       this.server = server;
@@ -222,6 +242,14 @@ class ServerRingTest {
 
     void cut() {
       cut = true;
+    }
+
+    void stall() {
+      flowing = new CompletableFuture<>();
+    }
+
+    void resume() {
+      flowing.complete(true);
     }
 
     private void serve() {
@@ -241,7 +269,7 @@ class ServerRingTest {
       try (from; to) {
         var buffer = new byte[8_192];
         for (int count = from.getInputStream().read(buffer); count >= 0; count = from.getInputStream().read(buffer)) {
-          if (!cut) {
+          if (flowing.join() && !cut) {
             to.getOutputStream().write(buffer, 0, count);
           }
         }
@@ -252,6 +280,7 @@ class ServerRingTest {
 
     @Override
     public void close() throws IOException {
+      resume();
       socket.close();
     }
   }

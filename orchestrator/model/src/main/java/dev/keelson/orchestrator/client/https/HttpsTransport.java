@@ -29,6 +29,7 @@ import java.util.function.Supplier;
  * fails.
  */
 public final class HttpsTransport implements Transport, AutoCloseable {
+  /** For opening a connection, and for testing a silent one. */
   private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
 
   /** Longer than the server takes for any request except a watch. */
@@ -37,12 +38,11 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   /** Fewer than the streams that a server allows a connection, since watches need some too. */
   private static final int IN_FLIGHT_MAX = 64;
 
-  /** Together with {@link #TRIAL_MAX} shorter than a node may miss its heartbeats. */
+  /** Together with {@link #CONNECT_MAX} shorter than a node may miss its heartbeats. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
   /** Short beside the 28 s of a fencing lease, whose renewal may wait for it. */
   private static final Duration FIRST_RESPONSE_MAX = Duration.ofSeconds(3);
-  private static final Duration TRIAL_MAX = Duration.ofSeconds(10);
 
   private final Kubeconfig config;
   private final ServerAddress address;
@@ -79,7 +79,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     this.watchdog = Thread.ofVirtual().name("https-watchdog").start(this::watch);
   }
 
-  /** For a user who waits longer: on a slow machine, the first TLS handshake can take more than the usual limit. */
+  /** For a user who waits longer: on a slow machine, a TLS handshake or an upload can exceed the usual limits. */
   public static HttpsTransport patient(Kubeconfig config, String program, Duration limit) {
     return new HttpsTransport(config, program, longer(SILENCE_MAX, limit), longer(CONNECT_MAX, limit),
         new ServerAddress(config.server()));
@@ -114,7 +114,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
   /** Any response counts, whatever its status. */
   private boolean isAlive() throws InterruptedException {
-    var trial = HttpRequest.newBuilder(address.uri("/version")).timeout(TRIAL_MAX).build();
+    var trial = HttpRequest.newBuilder(address.uri("/version")).timeout(connectMax).build();
     try {
       return client.send(trial, BodyHandlers.discarding()).statusCode() > 0;
     } catch (IOException silent) {
