@@ -15,6 +15,8 @@ final class GuestDockerIT {
       // Emulated, C2 costs far more than it saves.
       host.shell().succeeds(host.commands("Start one machine")
           .replace("docker run", "docker run -e KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
+      // The guest's one processor is busy until then.
+      host.shell().until("1", "kubectl get nodes | grep -cw Ready");
       host.play("Run an application");
       host.awaitPage();
       host.assertLimitsPods("/sys/fs/cgroup", "memory.max");
