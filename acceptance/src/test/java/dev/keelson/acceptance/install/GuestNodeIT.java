@@ -59,7 +59,8 @@ final class GuestNodeIT {
 
   @Test
   void cgroup_v2_has_slices_a_memory_figure_and_kills_whole_containers() {
-    kubectl.succeeds("kubectl top node m1 --no-headers | grep -E ' [1-9][0-9]+Mi '");
+    // An emulated agent that has just restarted can miss the server's short timeout.
+    kubectl.until("1", "kubectl top node m1 --no-headers | grep -cE ' [1-9][0-9]+Mi '");
     var web = kubectl.succeeds(
         "kubectl get pods -l app=web -o jsonpath='{..containerStatuses[0].containerID}' | cut -d/ -f3").strip();
     assertEquals("1\n", guest.succeeds("systemctl daemon-reload\n"
