@@ -113,11 +113,11 @@ final class ArmIT {
       var client = client(member);
       var contents = "etcdctl get --prefix '' -w json | jq -e .kvs; etcdctl lease list | sort; etcdctl endpoint hashkv";
       for (var next : List.of(arm(), Program.ours())) {
-        client.succeeds("""
-            key=for-%s
-            seq 20000 | etcdctl put $key/table
-            etcdctl defrag
-            etcdctl put $key/log value --lease=$(etcdctl lease grant 9000 | cut -d' ' -f2)""".formatted(next.name()));
+        var writer = client.after("export key=for-%s; cd '%s'".formatted(next.name(), member.dataDirectory()));
+        writer.succeeds("seq 20000 | etcdctl put $key/table; touch ../before-defrag; etcdctl defrag");
+        // The member responds before it has written them.
+        writer.untilContains(".sst", "find member/store -name '*.sst' -size +0 -newer ../before-defrag");
+        writer.succeeds("etcdctl put $key/log value --lease=$(etcdctl lease grant 9000 | cut -d' ' -f2)");
         var written = client.succeeds(contents);
         restartAs(next, member);
         assertEquals(written, client.succeeds(contents));

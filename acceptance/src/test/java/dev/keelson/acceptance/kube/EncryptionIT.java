@@ -47,8 +47,7 @@ final class EncryptionIT {
       TokenKeyFiles.in(a.pki());
       found(a);
       createSecret(a, "early", EARLY);
-      a.etcdctl("defrag"); // writes the state to its files
-      assertEquals(Set.of("log", "store"), partsWith(EARLY, a.data()));
+      flushUntilStored(a, EARLY);
       expect(0, "All Secrets are encrypted with key-1.", secrets(a, "rotate"));
 
       var ticket = a.token("--as=server");
@@ -58,9 +57,8 @@ final class EncryptionIT {
       expect(0, "created", kubectl(b, "create", "configmap", "plain", "--from-literal=value=" + IN_CONFIG_MAP));
       for (var server : List.of(a, b, c)) {
         assertSecrets(server);
-        server.etcdctl("defrag");
+        flushUntilStored(server, IN_CONFIG_MAP); // written after the Secret, so that is in the files too
         assertEquals(Set.of(), partsWith(LATE, server.data()));
-        assertEquals(Set.of("log", "store"), partsWith(IN_CONFIG_MAP, server.data()));
       }
       var backup = home.resolve("backups/key-1.backup");
       expect(0, "read back", keelson("backup", "save", backup.toString(), "--config="
@@ -107,6 +105,15 @@ final class EncryptionIT {
     server.join(ticket).awaitReady();
     Await.until("all servers report their keys", JoiningServer.LIMIT, other::log,
         () -> !secrets(other, "status").output().matches("(?s).*(does not respond|no keys|quorum).*"));
+  }
+
+  /** A defragmentation writes the state to the store's files, but in the background. */
+  private static void flushUntilStored(JoiningServer server, String text) {
+    server.etcdctl("defrag");
+    Await.until("the log and the store have " + text, JoiningServer.LIMIT, server::log, () -> {
+      assertEquals(Set.of("log", "store"), partsWith(text, server.data()));
+      return true;
+    });
   }
 
   /** Searches every file for the text, also in base64; returns the directories of {@code member}, or other paths. */
