@@ -30,6 +30,10 @@ final class DockerHost {
     shell.succeeds(commands(block));
   }
 
+  void awaitReadyNodes(int count) {
+    shell.until(Integer.toString(count), "kubectl get nodes | grep -cw Ready");
+  }
+
   void awaitPage() {
     shell.untilContains(PAGE, fetchFrom("127.0.0.1"));
   }

@@ -101,7 +101,7 @@ final class DockerIT {
   void compose_gives_three_machines_that_survive_a_kill_and_a_new_network() {
     host.play("Start three machines");
     host.play("Start three machines 2");
-    shell.until("3", "kubectl get nodes | grep -cw Ready");
+    host.awaitReadyNodes(3);
     shell.succeeds(PODS);
     awaitTraffic();
     assertEquals("127.0.0.1:30080\n127.0.0.1:6443\n",

@@ -16,7 +16,7 @@ final class GuestDockerIT {
       host.shell().succeeds(host.commands("Start one machine")
           .replace("docker run", "docker run -e KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
       // The guest's one processor is busy until then.
-      host.shell().until("1", "kubectl get nodes | grep -cw Ready");
+      host.awaitReadyNodes(1);
       host.play("Run an application");
       host.awaitPage();
       host.assertLimitsPods("/sys/fs/cgroup", "memory.max");
