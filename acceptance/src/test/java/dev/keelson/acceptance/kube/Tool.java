@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -35,6 +36,12 @@ record Tool(String label, Path path) {
       }
     }
     return List.of();
+  }
+
+  /** Such as 1.27, also for a plain kubectl that is a link to that version. */
+  Optional<String> version() {
+    var name = VERSIONED.matcher(path.getFileName().toString());
+    return name.matches() ? Optional.of(name.group(1)) : Optional.empty();
   }
 
   /** Skips the test on a machine without kubectl. */

@@ -13,15 +13,15 @@ final class Versions {
 
   static String expected(Entry entry, Tool tool) {
     return String.join("\n", entry.others().entrySet().stream()
-        .filter(other -> List.of(other.getKey().split(" ", -1)).contains(tool.label()))
+        .filter(other -> List.of(other.getKey().split(" ", -1)).contains(tool.version().orElse(tool.label())))
         .findFirst().map(Map.Entry::getValue).orElse(entry.answer()));
   }
 
-  /** The plain kubectl can be of any version. */
+  /** A kubectl of unknown version may print the answer of any. */
   static boolean allows(Entry entry, Tool tool, String printed) {
     var lines = printed.lines().toList();
     return expected(entry, tool).equals(printed)
-        || (tool.label().equals("kubectl") && (entry.answer().equals(lines) || entry.others().containsValue(lines)));
+        || (tool.version().isEmpty() && (entry.answer().equals(lines) || entry.others().containsValue(lines)));
   }
 
   /** With what each tool has printed. What most print needs no label. */
