@@ -33,9 +33,7 @@ public final class PodChanges {
 
   public static void changed(PodField pod, PodField old) {
     Pods.common(pod);
-    mirror(pod, old);
-    AppArmorAnnotations.changed(pod, old);
-    FencingAnnotation.changed(pod, old);
+    annotations(pod, old);
     var spec = pod.spec();
     var before = old.spec();
     if (spec.exact()) {
@@ -53,6 +51,13 @@ public final class PodChanges {
     tolerations(spec.tolerations(), before.tolerations());
     gates(spec.schedulingGates(), before.schedulingGates());
     rest(spec, before);
+  }
+
+  /** The annotations that decide how a node runs the pod. A write to the status can change annotations too. */
+  static void annotations(PodField pod, PodField old) {
+    mirror(pod, old);
+    AppArmorAnnotations.changed(pod, old);
+    FencingAnnotation.changed(pod, old);
   }
 
   private static void mirror(PodField pod, PodField old) {

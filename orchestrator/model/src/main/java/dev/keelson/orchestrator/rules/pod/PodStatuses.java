@@ -24,7 +24,7 @@ final class PodStatuses {
   private PodStatuses() {}
 
   static void changed(PodField pod, PodField old) {
-    FencingAnnotation.changed(pod, old);
+    PodChanges.annotations(pod, old);
     var status = pod.status();
     var spec = old.spec();
     conditions(status.conditions(), old.status().conditions());
