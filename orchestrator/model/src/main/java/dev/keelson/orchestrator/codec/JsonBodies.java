@@ -94,7 +94,9 @@ final class JsonBodies {
   /** JSON inside another format. */
   static JsonNode any(byte[] text) {
     try (var tokens = FACTORY.createParser(text)) {
-      tokens.nextToken();
+      if (tokens.nextToken() == null) {
+        throw new Unreadable("unexpected end of JSON input");
+      }
       return new TokenReader(tokens, new Findings()).any();
     } catch (JsonProcessingException | CharConversionException broken) {
       throw new Unreadable(GoSyntax.explain(text, Limits.DEPTH_MAX));
