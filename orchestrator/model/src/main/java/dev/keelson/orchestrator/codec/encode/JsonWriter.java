@@ -27,7 +27,9 @@ final class JsonWriter {
       case OBJECT -> object((ObjectNode) value, shape);
       case ARRAY -> list(value, shape instanceof ListShape list ? list.items() : AnyShape.ANY);
       case STRING -> texts.write(value.textValue());
-      case NUMBER -> out.ascii(value.isFloatingPointNumber() ? Numbers.text(value.doubleValue()) : value.asText());
+      // Adding zero turns -0 into 0, which is how it is read back.
+      case NUMBER ->
+          out.ascii(value.isFloatingPointNumber() ? Numbers.text(value.doubleValue() + 0.0) : value.asText());
       case BOOLEAN -> out.ascii(value.booleanValue() ? "true" : "false");
       case NULL, MISSING -> out.ascii("null");
       case POJO, BINARY -> throw new IllegalArgumentException("objects hold JSON, not " + value.getNodeType());
