@@ -117,6 +117,29 @@ final class TokenReader {
     return list;
   }
 
+  private JsonNode schemaOrNames(StructShape schema) throws IOException {
+    unions++;
+    var value = switch (tokens.currentToken()) {
+      case START_OBJECT -> struct(schema);
+      case START_ARRAY -> names();
+      default -> any(Members.RAW);
+    };
+    unions--;
+    return value;
+  }
+
+  private JsonNode names() throws IOException {
+    var list = NODES.arrayNode();
+    while (tokens.nextToken() != JsonToken.END_ARRAY) {
+      switch (tokens.currentToken()) {
+        case VALUE_STRING -> list.add(tokens.getText());
+        case VALUE_NULL -> list.add("");
+        default -> mismatch("string");
+      }
+    }
+    return list;
+  }
+
   private void unknown(String name) throws IOException {
     if (unions == 0) {
       path.key(name);
@@ -142,6 +165,7 @@ final class TokenReader {
     }
     return switch (shape) {
       case ScalarShape scalar -> scalars.read(scalar, new GoType(struct.goType(position), levels));
+      case AnyShape _ when Unions.holdsNames(struct.goType(position)) -> schemaOrNames(struct);
       case AnyShape _ -> any(Members.RAW);
       case StructShape inner when token == JsonToken.START_OBJECT -> struct(inner);
       case MapShape map when token == JsonToken.START_OBJECT -> map(map, struct, position, levels);
