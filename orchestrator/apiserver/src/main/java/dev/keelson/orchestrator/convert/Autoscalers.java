@@ -6,6 +6,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.Codec;
+import dev.keelson.orchestrator.codec.Target;
+import dev.keelson.orchestrator.schema.Schema;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.autoscaling.v1.HorizontalPodAutoscalerSpec;
 import dev.keelson.orchestrator.types.autoscaling.v1.HorizontalPodAutoscalerStatus;
@@ -20,6 +25,7 @@ import java.util.List;
  * (autoscaling/v1 conversion.go).
  */
 final class Autoscalers {
+  private static final String V2 = "autoscaling/v2";
   private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
   private static final String METRICS = PREFIX + "metrics";
   private static final String BEHAVIOR = PREFIX + "behavior";
@@ -48,7 +54,20 @@ final class Autoscalers {
     if (autoscaler.hasStatus()) {
       statusToV2(autoscaler);
     }
+    requireDecodable(autoscaler);
     return object;
+  }
+
+  /** The annotations were decoded as mere text. Clients cannot list autoscalers if one has a value of a wrong type. */
+  private static void requireDecodable(HorizontalPodAutoscaler autoscaler) {
+    var schema = Schema.load();
+    var kind = HorizontalPodAutoscaler.TYPE.kind();
+    var target = new Target(autoscaler.apiVersion(), kind, schema.type(V2, kind).orElseThrow());
+    try {
+      new Codec(schema).decode(autoscaler.tree(), target);
+    } catch (Refusal refusal) {
+      throw Refusals.badRequest("an annotation %s* lacks the form of %s: %s".formatted(PREFIX, V2, refusal.text()));
+    }
   }
 
   private static void statusToV2(HorizontalPodAutoscaler autoscaler) {
