@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.registry;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +15,7 @@ import dev.keelson.orchestrator.storage.Swap;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredObjects implements ObjectRegistry {
   static final String ROOT = "/registry/";
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int KEY_BYTES_MAX = JSON.getFactory().streamReadConstraints().getMaxNameLength();
   private static final long HOUR_SECONDS = 3_600;
 
   private final ObjectStore store;
@@ -80,6 +83,7 @@ public final class StoredObjects implements ObjectRegistry {
   private Optional<ObjectNode> put(ObjectNode object, Optional<ObjectNode> old, Author author) {
     var key = key(old.orElse(object));
     var value = bytes(object);
+    requireReadable(value);
     long expected = old.map(StoredObjects::revision).orElse(0L);
     var change = new ChangeLog.Change(resource, author, old, Optional.of(object), value.length);
     return made(object, log.write(change, attached -> store.replace(key, value, expected, ttlSeconds(), attached)));
@@ -143,6 +147,25 @@ public final class StoredObjects implements ObjectRegistry {
 
   private byte[] bytes(ObjectNode object) {
     return JsonText.compact(bare(object), resource.shape());
+  }
+
+  /**
+   * One unreadable object would make every list of its resource fail. Checking requests is not enough, because patches
+   * and managedFields turn values into keys.
+   */
+  private static void requireReadable(byte[] value) {
+    if (value.length <= KEY_BYTES_MAX) {
+      return;
+    }
+    try (var tokens = JSON.createParser(value)) {
+      tokens.nextToken();
+      tokens.skipChildren();
+    } catch (StreamConstraintsException _) {
+      throw Refusals.tooLarge("the object has a key of more than " + KEY_BYTES_MAX + " bytes: shorten it; the names of"
+          + " list items, such as environment variables, also become keys, in metadata.managedFields");
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 
   /** Without its resourceVersion. */

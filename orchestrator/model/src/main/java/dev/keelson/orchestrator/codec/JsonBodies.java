@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.error.GoSyntax;
@@ -36,7 +37,7 @@ final class JsonBodies {
       }
       return object;
     } catch (JsonProcessingException | CharConversionException broken) {
-      throw new Unreadable(NO_KIND + GoSyntax.explain(body, Limits.DEPTH_MAX));
+      throw new Unreadable(NO_KIND + explain(body, broken));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -83,7 +84,7 @@ final class JsonBodies {
       }
       return new Document(root, findings.problems());
     } catch (JsonProcessingException | CharConversionException broken) {
-      throw Refusals.badRequest(GoSyntax.explain(body, Limits.DEPTH_MAX));
+      throw Refusals.badRequest(explain(body, broken));
     } catch (Unreadable unreadable) {
       throw Refusals.badRequest(unreadable.text());
     } catch (IOException impossible) {
@@ -99,9 +100,17 @@ final class JsonBodies {
       }
       return new TokenReader(tokens, new Findings()).any();
     } catch (JsonProcessingException | CharConversionException broken) {
-      throw new Unreadable(GoSyntax.explain(text, Limits.DEPTH_MAX));
+      throw new Unreadable(explain(text, broken));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  private static String explain(byte[] text, IOException broken) {
+    var limits = FACTORY.streamReadConstraints();
+    return broken instanceof StreamConstraintsException
+        ? GoSyntax.explain(text, Limits.DEPTH_MAX, "a key has more than %d bytes, or a number more than %d digits"
+            .formatted(limits.getMaxNameLength(), limits.getMaxNumberLength()))
+        : GoSyntax.explain(text, Limits.DEPTH_MAX);
   }
 }

@@ -29,12 +29,17 @@ public final class GoSyntax {
 
   /** For a parser that allows {@code levelsMax} levels of nesting. */
   public static String explain(byte[] text, int levelsMax) {
+    return explain(text, levelsMax, "invalid UTF-8 in JSON input");
+  }
+
+  /** Returns {@code otherwise} for a text whose syntax is right. */
+  public static String explain(byte[] text, int levelsMax, String otherwise) {
     try {
       new GoSyntax(text, levelsMax).scan();
     } catch (Unreadable found) {
       return found.text();
     }
-    return "invalid UTF-8 in JSON input";
+    return otherwise;
   }
 
   private void scan() {
