@@ -1,6 +1,7 @@
 package dev.keelson.store.command;
 
 import java.util.List;
+import java.util.function.Function;
 
 /** Encodes the operations of a transaction, and commands that have the same form. */
 final class OperationCodec {
@@ -8,6 +9,9 @@ final class OperationCodec {
   private static final int PUT = 2;
   private static final int DELETE = 3;
   private static final int NESTED = 4;
+
+  /** Protobuf's limit on recursion lets requests nest only 50 transactions, so no member writes as many as this. */
+  static final int DEPTH_MAX = 100;
 
   private static final int PREVIOUS = 1;
   private static final int IGNORE_VALUE = 2;
@@ -58,8 +62,15 @@ final class OperationCodec {
   }
 
   static Command.Txn readTxn(FieldReader in) {
-    return new Command.Txn(in.list(OperationCodec::readCompare), in.list(OperationCodec::readOperation),
-        in.list(OperationCodec::readOperation));
+    return readTxn(in, 1);
+  }
+
+  private static Command.Txn readTxn(FieldReader in, int depth) {
+    if (depth > DEPTH_MAX) {
+      throw new IllegalArgumentException("transactions nested deeper than " + DEPTH_MAX + " levels");
+    }
+    Function<FieldReader, Operation> operation = fields -> readOperation(fields, depth);
+    return new Command.Txn(in.list(OperationCodec::readCompare), in.list(operation), in.list(operation));
   }
 
   private static void writeCompare(FieldWriter out, Compare compare) {
@@ -80,13 +91,13 @@ final class OperationCodec {
     }
   }
 
-  private static Operation readOperation(FieldReader in) {
+  private static Operation readOperation(FieldReader in, int depth) {
     int kind = in.octet();
     return switch (kind) {
       case RANGE -> new Operation.Range(readQuery(in));
       case PUT -> new Operation.Put(readPut(in));
       case DELETE -> new Operation.Delete(readDelete(in));
-      case NESTED -> new Operation.Nested(readTxn(in));
+      case NESTED -> new Operation.Nested(readTxn(in, depth + 1));
       default -> throw new IllegalArgumentException("transaction step of unknown kind " + kind);
     };
   }

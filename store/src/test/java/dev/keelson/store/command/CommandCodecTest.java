@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.store.model.Bytes;
 import java.util.Arrays;
+import java.util.List;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -51,6 +52,21 @@ class CommandCodecTest {
     byte[] framed = new byte[bytes.length + 7];
     System.arraycopy(bytes, 0, framed, 3, bytes.length);
     assertEquals(new Command.Compact(300), CommandCodec.decode(framed, 3, 3 + bytes.length));
+  }
+
+  @Test
+  void the_nesting_of_transactions_is_bounded() {
+    var deepest = nested(OperationCodec.DEPTH_MAX);
+    byte[] deeper = CommandCodec.encode(nested(OperationCodec.DEPTH_MAX + 1));
+
+    assertEquals(deepest, CommandCodec.decode(CommandCodec.encode(deepest)));
+    var refused = assertThrows(IllegalArgumentException.class, () -> CommandCodec.decode(deeper));
+    assertEquals("transactions nested deeper than 100 levels", refused.getMessage());
+  }
+
+  private static Command.Txn nested(int depth) {
+    List<Operation> inner = depth == 1 ? List.of() : List.of(new Operation.Nested(nested(depth - 1)));
+    return new Command.Txn(List.of(), inner, List.of());
   }
 
   @Provide
