@@ -105,7 +105,7 @@ final class ProtoReader {
     JsonNode value = MissingNode.getInstance();
     while (entry.next()) {
       switch (entry.number()) {
-        case 1 -> key = entry.text();
+        case 1 -> key = Keys.checked(entry.text());
         case 2 -> value = value(shape, member, outer, entry);
         default -> entry.skip();
       }

@@ -172,7 +172,7 @@ final class YamlReader {
   }
 
   private void member(ObjectNode map, Event event) {
-    var key = YamlScalars.key(node(event));
+    var key = Keys.checked(YamlScalars.key(node(event)));
     var line = event.getStartMark().getLine() + 1;
     if (map.replace(key, node(events.next())) != null && duplicates.size() < Limits.PROBLEMS_MAX) {
       duplicates.add("line %d: key %s already set in map".formatted(line, GoQuote.quote(key)));

@@ -88,11 +88,16 @@ final class YamlTest {
       &a %s         | {*a : 1}
       """)
   void aliases_may_repeat_as_many_bytes_as_a_body_may_have(String anchor, String alias) {
-    var start = "a: " + anchor.replace("%s", "x".repeat(100_000)) + "\nb:\n";
+    var start = "a: " + anchor.replace("%s", "x".repeat(50_000)) + "\nb:\n";
     var item = "- " + alias + "\n";
 
-    assertEquals(30, Codec.parse(bytes(start + item.repeat(30)), Format.YAML).root().path("b").size());
-    assertEquals("yaml: document contains excessive aliasing", refused(start + item.repeat(32)));
+    assertEquals(62, Codec.parse(bytes(start + item.repeat(62)), Format.YAML).root().path("b").size());
+    assertEquals("yaml: document contains excessive aliasing", refused(start + item.repeat(63)));
+  }
+
+  @Test
+  void a_key_is_no_longer_than_json_allows() {
+    assertEquals("a key has more than 50000 bytes", refused("? " + "k".repeat(50_001) + "\n: 1"));
   }
 
   @Test

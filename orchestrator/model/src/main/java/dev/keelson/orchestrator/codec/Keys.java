@@ -1,0 +1,20 @@
+package dev.keelson.orchestrator.codec;
+
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.keelson.orchestrator.codec.error.Unreadable;
+import java.nio.charset.StandardCharsets;
+
+/** Objects are stored as JSON, so keys in other formats have the limit of the JSON parser too. */
+final class Keys {
+  private static final int BYTES_MAX = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
+  private static final int UTF8_BYTES_PER_CHAR_MAX = 3;
+
+  private Keys() {}
+
+  static String checked(String key) {
+    if (key.length() > BYTES_MAX / UTF8_BYTES_PER_CHAR_MAX && key.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
+      throw new Unreadable("a key has more than " + BYTES_MAX + " bytes");
+    }
+    return key;
+  }
+}
