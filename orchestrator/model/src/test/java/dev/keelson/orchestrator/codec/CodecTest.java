@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.codec.encode.Protobuf;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -211,9 +213,29 @@ final class CodecTest {
   }
 
   @Test
+  void a_key_in_protobuf_is_no_longer_than_json_allows() {
+    var longest = "é".repeat(25_000);
+
+    assertTrue(configMapFromProtobuf(longest).object().path("data").has(longest));
+    var refusal = assertThrows(Refusal.class, () -> configMapFromProtobuf(longest + "k"));
+    assertTrue(refusal.text().contains("a key has more than 50000 bytes"), refusal.text());
+  }
+
+  @Test
   void the_sentence_of_strict_decoding_lists_all_problems() {
     var decoded = new Decoded(JsonNodeFactory.instance.objectNode(), List.of("unknown field \"a\"", "b"));
     assertEquals("strict decoding error: unknown field \"a\", b", decoded.strictText());
+  }
+
+  private static Decoded configMapFromProtobuf(String key) {
+    var data = field(2, field(1, bytes(key)));
+    var body = Protobuf.enveloped("v1", "ConfigMap", field(Protobuf.MESSAGE, data));
+    return CODEC.decode(body, Format.PROTOBUF, target("v1 ConfigMap"));
+  }
+
+  private static byte[] field(int number, byte[] value) {
+    var head = Protobuf.fieldHead(number, value.length);
+    return ByteBuffer.allocate(head.length + value.length).put(head).put(value).array();
   }
 
   private static Refusal refused(String body, String kind) {
