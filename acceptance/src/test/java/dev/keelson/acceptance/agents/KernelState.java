@@ -14,11 +14,12 @@ final class KernelState {
   /**
    * Of a node: processes but those that look, mounts, namespaces, interfaces, control groups, addresses, rules. The
    * warnings of nft would come in the middle of some rule. The self-test's devices come and go with the agent.
+   * lsns 2.38 would list no namespace at all if a process ends while it reads.
    */
   private static final String LIST = """
       ps -N -C sh,ps -o pid=,comm=
       cut -d" " -f5 /proc/1/mountinfo
-      lsns -n -o NS,TYPE
+      readlink /proc/[0-9]*/ns/*
       ls /sys/class/net | grep -v ^keelson-test
       find /sys/fs/cgroup -mindepth 2 -type d
       find /run/netns /var/lib/cni/networks -type f
