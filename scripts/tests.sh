@@ -61,6 +61,9 @@ add_affected_suites() {
 # run_parts PART...: with the names and options of run_tests. Failed tests do not stop it, but a failed build does.
 run_parts() {
   local part began started status=0 times=()
+  # Without a UTF-8 locale, Java refuses non-ASCII paths. The product's launchers set one, but tests bypass them.
+  unset LC_ALL LC_CTYPE
+  export LANG=C.UTF-8
   need_programs core
   need_maven
   stop_training
