@@ -61,6 +61,9 @@ final class YamlReader {
       throw new Unreadable("yaml: line %d: %s".formatted(mark == null ? 0 : mark.getLine() + 1, broken.getProblem()));
     } catch (YAMLException broken) {
       throw new Unreadable("yaml: " + broken.getMessage());
+    } catch (NumberFormatException _) {
+      // SnakeYAML does not check that a hexadecimal escape has any digits, or that they fit an int.
+      throw new Unreadable("yaml: an escape in double quotes is incomplete, or above U+10FFFF");
     }
   }
 

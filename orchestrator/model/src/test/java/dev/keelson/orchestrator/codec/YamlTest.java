@@ -133,6 +133,14 @@ final class YamlTest {
     assertTrue(refused("[a]: 1").startsWith("error converting YAML to JSON: unsupported map key"));
   }
 
+  @Test
+  void an_escape_that_is_no_character_is_refused() {
+    for (var escape : List.of("x", "u", "U", "UFFFFFFFF\"")) {
+      assertEquals("yaml: an escape in double quotes is incomplete, or above U+10FFFF", refused("a: \"\\" + escape));
+    }
+    assertTrue(refused("a: \"\\U00110000\"").startsWith("yaml: line 1:"));
+  }
+
   private static String read(String yaml) {
     return new String(JsonText.compact(Codec.parse(bytes(yaml), Format.YAML).root()), StandardCharsets.UTF_8);
   }
