@@ -2,6 +2,7 @@ package dev.keelson.agent.network.proxy;
 
 import static dev.keelson.agent.linux.tool.Answerer.ask;
 import static dev.keelson.agent.linux.tool.Answerer.askInVain;
+import static dev.keelson.agent.linux.tool.Answerer.awaitAnswer;
 import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -77,10 +78,10 @@ class IsolationTest {
         .formatted(number, ranges), BALANCED.formatted("10.99.0." + number)).endpoints(8080, "10.244.1.2").put(api);
   }
 
-  private void awaitWeb(String address) throws IOException {
-    while (!askInVain(network.pod(1, 4), address, 80).startsWith("web to ")) {
-      Thread.onSpinWait();
-    }
+  private void awaitWeb(ProxySettings.Mode mode, String address) {
+    // Like kube-proxy, the iptables mode masquerades even pods that connect to a load balancer.
+    var source = mode == ProxySettings.Mode.IPTABLES ? "10.244.1.1" : "10.244.1.4";
+    awaitAnswer("web to " + source, network.pod(1, 4), address, 80);
   }
 
   private void assertClosed(Space client, String address) throws IOException {
@@ -111,17 +112,17 @@ class IsolationTest {
     var proxy = start(mode, network.machine(1).toolsThatRefuse("192.0.2.0"));
     proxy.ready().get();
     assertTrue(reports.nextEvent().startsWith("Warning FailedToWriteRules Service default/refused: "));
-    awaitWeb("10.99.0.60");
+    awaitWeb(mode, "10.99.0.60");
     assertClosed(network.pod(1, 3), "10.99.0.61");
 
     balanced("before", 60, "['192.0.2.0/24']");
     balanced("later", 62, "[]");
-    awaitWeb("10.99.0.62");
+    awaitWeb(mode, "10.99.0.62");
     assertTrue(reports.nextEvent().startsWith("Warning FailedToWriteRules Service default/before: "));
     assertClosed(network.pod(1, 4), "10.99.0.60");
 
     balanced("refused", 61, "['10.244.1.4/32']");
-    awaitWeb("10.99.0.61");
+    awaitWeb(mode, "10.99.0.61");
     assertTrue(proxy.isHealthy());
   }
 
@@ -134,7 +135,7 @@ class IsolationTest {
     assertFalse(proxy.isHealthy());
     Files.delete(broken);
     assertEquals("working", reports.nextHealth());
-    awaitWeb("10.99.0.60");
+    awaitWeb(ProxySettings.Mode.NFTABLES, "10.99.0.60");
     assertEquals(List.of(), reports.events());
   }
 
