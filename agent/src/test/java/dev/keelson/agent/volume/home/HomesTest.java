@@ -10,10 +10,12 @@ import dev.keelson.agent.linux.FakeLinux;
 import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.base.file.SearchPath;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,9 +48,33 @@ final class HomesTest {
     homes.unmount(root);
   }
 
-  private Path sized(Path place) throws Exception {
+  private void assumeDiskImages() throws IOException {
     assumeTrue(Files.isWritable(Path.of("/dev/loop-control")) && Files.getAttribute(root, "unix:uid").equals(0)
         && SearchPath.find("mkfs.ext4", System.getenv().getOrDefault("PATH", "")).isPresent());
+  }
+
+  /**
+   * Runs a method of this class in a process with its own mounts. Otherwise a mount namespace that another test creates
+   * keeps a copy of the image's mount, and without CAP_SYS_RESOURCE an image grows only while it is unmounted.
+   */
+  private void runWithOwnMounts(String method) throws Exception {
+    assumeDiskImages();
+    var process = Tools.HERE.start("unshare", "--mount",
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--enable-native-access=ALL-UNNAMED",
+        "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), HomesTest.class.getName(),
+        root.toString(), method);
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
+  }
+
+  static void main(String[] arguments) throws Exception {
+    var test = new HomesTest();
+    test.open(Path.of(arguments[0]));
+    HomesTest.class.getDeclaredMethod(arguments[1]).invoke(test);
+  }
+
+  private Path sized(Path place) throws Exception {
+    assumeDiskImages();
     homes.create(place, 1, true);
     return homes.open(place, true);
   }
@@ -60,6 +86,10 @@ final class HomesTest {
 
   @Test
   void a_sized_volume_is_full_at_its_size_until_it_is_expanded() throws Exception {
+    runWithOwnMounts("fillAndExpand");
+  }
+
+  void fillAndExpand() throws Exception {
     var data = sized(home);
     assertEquals(List.of(), OwnedFiles.entries(data));
     assertTrue(FileTree.footprint(home).bytes() >= 16 * MIB);
@@ -78,6 +108,10 @@ final class HomesTest {
 
   @Test
   void a_volume_in_use_has_grown_by_the_time_of_its_next_pod() throws Exception {
+    runWithOwnMounts("expandInUse");
+  }
+
+  void expandInUse() throws Exception {
     var link = link("u1", sized(home));
     try {
       homes.expand(home, 64L * MIB);
