@@ -2,7 +2,9 @@ package dev.keelson.fuzz;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.proposal.Chunk;
@@ -14,10 +16,13 @@ import dev.keelson.raft.wire.Payload;
 import dev.keelson.raft.wire.PeerListener;
 import io.netty.channel.ChannelHandler;
 import java.io.IOException;
+import java.io.UTFDataFormatException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -37,14 +42,27 @@ final class PeerTarget implements FuzzTarget {
     } catch (IllegalArgumentException invalid) {
       assertNotNull(invalid.getMessage());
     }
+    checkInventory(input);
+    checkChunk(input);
+  }
+
+  private static void checkInventory(byte[] input) throws Exception {
+    Object inventory;
     try {
-      var inventory = Internals.callStatic("raft.checkpoint.Inventory", "of", (Object) input);
+      inventory = Internals.callStatic("raft.checkpoint.Inventory", "of", (Object) input);
+    } catch (IOException _) {
+      return; // The error for an invalid inventory.
+    }
+    try {
       var bytes = Internals.call(inventory, "toBytes");
       assertEquals(inventory, Internals.callStatic("raft.checkpoint.Inventory", "of", bytes));
-    } catch (IOException _) {
-      // The error for an invalid inventory.
+    } catch (UncheckedIOException tooLong) {
+      // Modified UTF-8 reads a NUL from one byte and writes it as two, so such a name can outgrow its 65,535 bytes.
+      // A member writes only the names of its own files, which have no NUL.
+      assertInstanceOf(UTFDataFormatException.class, tooLong.getCause());
+      var names = ((Map<?, ?>) Internals.call(inventory, "checksums")).keySet();
+      assertTrue(names.stream().anyMatch(name -> name.toString().contains("\0")), tooLong::toString);
     }
-    checkChunk(input);
   }
 
   /** A chunk that the leader accepts goes into the log, so every member must be able to read it there. */
