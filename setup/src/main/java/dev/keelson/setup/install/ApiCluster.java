@@ -21,6 +21,7 @@ import dev.keelson.orchestrator.client.join.ServerJoinClient;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.operations.join.ReturningServer;
 import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Endpoints;
@@ -57,8 +58,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
   private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(8);
   private static final int CONNECT_MILLIS_MAX = 3_000;
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
-  private static final List<String> UNREADY_TAINTS =
-      List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
+  private static final List<String> UNREADY_TAINTS = List.of(Taints.NOT_READY, Taints.UNREACHABLE);
 
   private @Nullable ServerRing connection;
   /** The kubeconfigs that {@link #connection} was opened with. The programs write them while we wait. */

@@ -1,6 +1,7 @@
 /**
  * What server, controllers, scheduler and agent read from pods: phase, containers, resource requests, QoS class,
- * references to other objects, disruption budgets, the features that they need of a node.
+ * references to other objects, disruption budgets, the features that they need of a node, the taints
+ * that they tolerate.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.pod.PodAmounts}. No state.
  *

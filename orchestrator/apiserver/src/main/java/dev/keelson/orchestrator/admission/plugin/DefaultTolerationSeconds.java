@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission.plugin;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
@@ -12,8 +13,7 @@ import java.util.List;
 
 /** Lets a pod stay for five minutes on a node that is not ready or unreachable, unless it specifies something else. */
 final class DefaultTolerationSeconds implements Mutator {
-  private static final List<String> KEYS =
-      List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
+  private static final List<String> KEYS = List.of(Taints.NOT_READY, Taints.UNREACHABLE);
   private static final TaintEffect EFFECT = TaintEffect.NO_EXECUTE;
   private static final int SECONDS = 300;
 

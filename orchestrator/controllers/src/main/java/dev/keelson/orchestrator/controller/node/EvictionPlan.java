@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.node;
 
 import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Taint;

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.controller.node;
 import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.util.HashSet;

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.Node;

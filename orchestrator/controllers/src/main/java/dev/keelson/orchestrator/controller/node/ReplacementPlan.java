@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.controller.node;
 
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.Node;

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Taint;
 import java.time.Instant;

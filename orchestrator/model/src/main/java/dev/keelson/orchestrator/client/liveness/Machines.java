@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.liveness;
 
 import dev.keelson.orchestrator.object.NodeIps;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetSocketAddress;
@@ -60,7 +61,7 @@ public final class Machines {
 
   /** Whether the scheduler already avoids the node because it reports that it is not ready. */
   public static boolean isTaintedNotReady(Node node) {
-    return node.spec().taints().stream().anyMatch(taint -> taint.key().equals("node.kubernetes.io/not-ready"));
+    return node.spec().taints().stream().anyMatch(taint -> taint.key().equals(Taints.NOT_READY));
   }
 
   public static boolean isServer(Node node) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.NodeIps;
+import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Toleration;
 import dev.keelson.orchestrator.selector.NodeSelector;
@@ -25,8 +26,7 @@ import java.util.Set;
  */
 record TargetPlan(String source, long bytes, List<Pod> pods) {
   /** These remain for a moment on a node that has become Ready. */
-  private static final Set<String> READINESS_TAINTS =
-      Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
+  private static final Set<String> READINESS_TAINTS = Set.of(Taints.NOT_READY, Taints.UNREACHABLE);
 
   /**
    * Returns the target.

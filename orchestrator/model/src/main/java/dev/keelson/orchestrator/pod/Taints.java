@@ -1,23 +1,23 @@
-package dev.keelson.orchestrator.controller.node;
+package dev.keelson.orchestrator.pod;
 
 import dev.keelson.orchestrator.types.core.v1.Taint;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import dev.keelson.orchestrator.types.core.v1.Toleration;
 
 /** The taints of a node that is down, and how tolerations match taints. */
-final class Taints {
-  static final String NOT_READY = "node.kubernetes.io/not-ready";
-  static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+public final class Taints {
+  public static final String NOT_READY = "node.kubernetes.io/not-ready";
+  public static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
   private Taints() {}
 
   /** Whether the node lifecycle sends pods away by it. */
-  static boolean isOfNodeDown(Taint taint) {
+  public static boolean isOfNodeDown(Taint taint) {
     return taint.effect() == TaintEffect.NO_EXECUTE
         && (taint.key().equals(NOT_READY) || taint.key().equals(UNREACHABLE));
   }
 
-  static boolean tolerates(Toleration toleration, Taint taint) {
+  public static boolean tolerates(Toleration toleration, Taint taint) {
     var ofEffect = toleration.effectText();
     var ofKey = toleration.key();
     if (!(ofEffect.isEmpty() || ofEffect.equals(taint.effectText()))
