@@ -8,11 +8,18 @@ import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.Placement;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,17 +28,27 @@ import org.slf4j.LoggerFactory;
  * Deletes the fenced pods that a shutdown has stopped, so that their owners replace them before the lease expires. The
  * deletion is graceful: the node unmounts the volumes before it removes the pod, and fencing completes the deletion if
  * the machine goes off first. Any thread.
- *
- * @param nodes all of the cluster
  */
-public record FencedHandover(ApiClient client, EventRecorder events, Supplier<Collection<Node>> nodes) {
+public final class FencedHandover {
   private static final Logger LOG = LoggerFactory.getLogger(FencedHandover.class);
 
-  /** Whether the pod is to move. Without another node, it starts here again after the boot. */
+  private final ApiClient client;
+  private final EventRecorder events;
+  private final Supplier<Collection<Node>> nodes;
+  /** By claim. Only {@link #release} reads them from the API, so that {@link #moves} never blocks. */
+  private final Map<ObjectKey, Optional<PersistentVolume>> volumes = new ConcurrentHashMap<>();
+
+  /** @param nodes all of the cluster */
+  public FencedHandover(ApiClient client, EventRecorder events, Supplier<Collection<Node>> nodes) {
+    this.client = client;
+    this.events = events;
+    this.nodes = nodes;
+  }
+
+  /** Whether the pod is to move, as far as its volumes are known. Otherwise it starts here again after the boot. */
   public boolean moves(Pod pod) {
-    return Fencing.isRequested(pod) && Fencing.isReplaceable(pod) && !PodPhases.isForceDeleted(pod)
-        && nodes.get().stream().anyMatch(node -> !node.name().equals(pod.spec().nodeName())
-            && node.status().isTrue("Ready") && !node.spec().unschedulable());
+    return !PodPhases.isForceDeleted(pod) && Placement.leavesNotReadyNodes(pod)
+        && Fencing.isMovable(pod, nodes.get(), claim -> volumes.getOrDefault(claim, Optional.empty()));
   }
 
   /**
@@ -40,18 +57,32 @@ public record FencedHandover(ApiClient client, EventRecorder events, Supplier<Co
    * @param stopped has no process, and gets none from this agent
    */
   public void release(Pod stopped) {
-    if (stopped.isDeleting() || !moves(stopped) || nodes.get().stream()
-        .noneMatch(node -> node.name().equals(stopped.spec().nodeName()) && Machines.isTaintedNotReady(node))) {
+    if (stopped.isDeleting() || !moves(stopped)) {
       return;
     }
-    // The next agent changes the version before it starts the pod, so a request that outlasts the reboot fails.
-    var deletion = Deletion.usual().ifUid(stopped.uid()).ifVersion(stopped.metadata().resourceVersion());
     try {
-      client.delete(Pod.TYPE, ObjectKey.of(stopped), deletion);
-      events.record(stopped, EventType.NORMAL, "FencedPodReleased",
-          "Node " + stopped.spec().nodeName() + " is shutting down and has stopped the pod; deleted it");
+      VolumeClaims.usedBy(stopped).forEach(this::readVolume);
+      if (moves(stopped) && nodes.get().stream()
+          .anyMatch(node -> node.name().equals(stopped.spec().nodeName()) && Machines.isTaintedNotReady(node))) {
+        delete(stopped);
+      }
     } catch (Refusal | Unreachable failed) {
       LOG.debug("Failed to delete fenced pod {}; will retry: {}", ObjectKey.of(stopped), failed.getMessage());
     }
+  }
+
+  private void readVolume(ObjectKey claim) {
+    if (!volumes.containsKey(claim)) {
+      volumes.put(claim, client.find(PersistentVolumeClaim.TYPE, claim).map(found -> found.spec().volumeName())
+          .filter(name -> !name.isEmpty()).flatMap(name -> client.find(PersistentVolume.TYPE, ObjectKey.of(name))));
+    }
+  }
+
+  private void delete(Pod stopped) {
+    // The next agent changes the version before it starts the pod, so a request that outlasts the reboot fails.
+    var deletion = Deletion.usual().ifUid(stopped.uid()).ifVersion(stopped.metadata().resourceVersion());
+    client.delete(Pod.TYPE, ObjectKey.of(stopped), deletion);
+    events.record(stopped, EventType.NORMAL, "FencedPodReleased",
+        "Node " + stopped.spec().nodeName() + " is shutting down and has stopped the pod; deleted it");
   }
 }

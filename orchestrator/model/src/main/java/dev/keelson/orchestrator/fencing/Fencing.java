@@ -1,8 +1,17 @@
 package dev.keelson.orchestrator.fencing;
 
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.pod.Placement;
+import dev.keelson.orchestrator.selector.NodeSelector;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The names and times on which nodes and servers agree. Other times would need other annotations on the Lease. */
 public final class Fencing {
@@ -36,6 +45,22 @@ public final class Fencing {
   /** Whether the pod's owner can replace it on another node. */
   public static boolean isReplaceable(Pod pod) {
     return pod.controller().filter(owner -> !NODE_BOUND_OWNERS.contains(owner.kind())).isPresent();
+  }
+
+  /**
+   * Whether the pod is fenced, and its owner could replace it on another of these nodes, with its volumes.
+   *
+   * @param volumeOfClaim a volume that it does not find counts as available on every node
+   */
+  public static boolean isMovable(Pod pod, Collection<Node> nodes,
+      Function<ObjectKey, Optional<PersistentVolume>> volumeOfClaim) {
+    if (!isRequested(pod) || !isReplaceable(pod)) {
+      return false;
+    }
+    var volumes = VolumeClaims.usedBy(pod).stream().flatMap(claim -> volumeOfClaim.apply(claim).stream()).toList();
+    return nodes.stream().anyMatch(other -> !other.name().equals(pod.spec().nodeName())
+        && !other.spec().unschedulable() && Placement.accepts(other, pod.spec())
+        && volumes.stream().allMatch(volume -> NodeSelector.matches(volume.spec().nodeAffinity().required(), other)));
   }
 
   /** Whether the pod's node has confirmed that it enforces fencing for it. */

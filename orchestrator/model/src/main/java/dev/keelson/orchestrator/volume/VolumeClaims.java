@@ -1,9 +1,11 @@
 package dev.keelson.orchestrator.volume;
 
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.value.Quantity;
+import java.util.List;
 import java.util.Optional;
 
 /** What a PersistentVolumeClaim requests, and how far its binding is. */
@@ -16,6 +18,12 @@ public final class VolumeClaims {
       return Optional.of(pod.name() + "-" + volume.name());
     }
     return Optional.of(volume.persistentVolumeClaim().claimName()).filter(name -> !name.isEmpty());
+  }
+
+  /** The claims of all volumes of a pod. */
+  public static List<ObjectKey> usedBy(Pod pod) {
+    return pod.spec().volumes().stream().flatMap(volume -> nameIn(pod, volume).stream())
+        .map(name -> new ObjectKey(pod.namespace(), name)).toList();
   }
 
   /** Empty for volumes without a class. */

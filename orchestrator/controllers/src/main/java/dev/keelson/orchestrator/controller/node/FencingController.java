@@ -71,8 +71,7 @@ public final class FencingController implements Controller {
   }
 
   private Stream<String> volumesOf(Pod pod) {
-    return pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream())
-        .flatMap(name -> claims.get(new ObjectKey(pod.namespace(), name)).stream())
+    return VolumeClaims.usedBy(pod).stream().flatMap(key -> claims.get(key).stream())
         .filter(claim -> claim.status().phase() == PersistentVolumeClaimPhase.BOUND)
         .map(claim -> claim.spec().volumeName());
   }

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
+import dev.keelson.orchestrator.pod.Placement;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
@@ -64,7 +65,7 @@ public final class NodeShutdownController implements Controller {
     if (Machines.isTaintedNotReady(node.get()) && hasSurvivor(node.get())) {
       var deletion = new TaintDeletion(context, "NodeShutdownEviction", new Condition("DisruptionTarget", "True",
           "DeletionByTaintManager", "Node " + key.name() + " is shutting down."));
-      stateless.on(key.name()).stream().filter(ReplacementPlan::leavesNotReadyNodes).forEach(deletion::delete);
+      stateless.on(key.name()).stream().filter(Placement::leavesNotReadyNodes).forEach(deletion::delete);
     }
     return Outcome.SETTLED;
   }

@@ -13,7 +13,6 @@ import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.pod.Taints;
-import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
@@ -21,7 +20,6 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Taint;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
-import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,13 +139,9 @@ public final class PodNetworkLossController implements Controller {
 
   /** Only a StatefulSet waits for a deleted pod to stop. Another owner would run a second one beside it. */
   private boolean isFencedAndMovable(Pod pod, List<Node> all) {
-    var bound = pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream())
-        .flatMap(name -> claims.get(new ObjectKey(pod.namespace(), name)).stream())
-        .flatMap(claim -> volumes.get(ObjectKey.of(claim.spec().volumeName())).stream()).toList();
-    return Fencing.isRequested(pod) && !pod.isDeleting() && !PodPhases.isEnded(pod)
-        && OwnerReferences.controllerKey(pod, StatefulSet.TYPE).isPresent()
-        && all.stream().anyMatch(other -> ReplacementPlan.accepts(other, pod.spec()) && bound.stream()
-            .allMatch(volume -> NodeSelector.matches(volume.spec().nodeAffinity().required(), other)));
+    return !pod.isDeleting() && !PodPhases.isEnded(pod)
+        && OwnerReferences.controllerKey(pod, StatefulSet.TYPE).isPresent() && Fencing.isMovable(pod, all,
+            key -> claims.get(key).flatMap(claim -> volumes.get(ObjectKey.of(claim.spec().volumeName()))));
   }
 
   private static Taint taint() {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.keelson.orchestrator.controller.pods.SurgePods;
+import dev.keelson.orchestrator.pod.Placement;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -157,7 +158,7 @@ final class RebalancePlan {
 
   private boolean moves(List<Pod> pods, Pod pod, Return back) {
     return back.missed(pod) && !pod.annotation(Replicas.ANNOTATION).equals("false")
-        && !back.node().spec().unschedulable() && ReplacementPlan.accepts(back.node(), pod.spec())
+        && !back.node().spec().unschedulable() && Placement.accepts(back.node(), pod.spec())
         && improves(pods, pod, back.node()) && hasRoom.test(back.node(), pod) && mayMove.test(pod);
   }
 

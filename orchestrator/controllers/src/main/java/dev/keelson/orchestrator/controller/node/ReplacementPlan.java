@@ -1,10 +1,9 @@
 package dev.keelson.orchestrator.controller.node;
 
 import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.Placement;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.pod.Taints;
-import dev.keelson.orchestrator.selector.LabelSelector;
-import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodSpec;
@@ -13,16 +12,12 @@ import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.volume.VolumeSources;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
  * Decides which pods of a dead machine are evicted before their default toleration expires. The machine may only be cut
  * off, so a second copy of such a pod must be harmless.
  */
 final class ReplacementPlan {
-  /** What admission adds to a pod without a toleration. */
-  private static final OptionalLong DEFAULT_SECONDS = OptionalLong.of(300);
-
   private ReplacementPlan() {}
 
   /**
@@ -36,27 +31,12 @@ final class ReplacementPlan {
     return !pod.isDeleting() && !PodPhases.isEnded(pod) && !Fencing.isRequested(pod)
         && template.tolerations().stream().noneMatch(toleration -> Taints.tolerates(toleration, taint))
         && spec.tolerations().stream().filter(toleration -> Taints.tolerates(toleration, taint))
-            .map(toleration -> toleration.tolerationSeconds()).toList().equals(List.of(DEFAULT_SECONDS))
+            .map(toleration -> toleration.tolerationSeconds()).toList().equals(List.of(Placement.DEFAULT_TOLERATION))
         && spec.volumes().stream().allMatch(ReplacementPlan::endsWithPod)
-        && template.nodeName().isEmpty() && nodes.stream().anyMatch(node -> accepts(node, spec));
-  }
-
-  /** Whether the pod tolerates a node that is not ready no longer than by default. */
-  static boolean leavesNotReadyNodes(Pod pod) {
-    var taint = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_EXECUTE);
-    return pod.spec().tolerations().stream().filter(toleration -> Taints.tolerates(toleration, taint))
-        .allMatch(toleration -> toleration.tolerationSeconds().orElse(Long.MAX_VALUE) <= DEFAULT_SECONDS.getAsLong());
+        && template.nodeName().isEmpty() && nodes.stream().anyMatch(node -> Placement.accepts(node, spec));
   }
 
   private static boolean endsWithPod(Volume volume) {
     return VolumeSources.isPrivate(volume) || volume.hasEphemeral();
-  }
-
-  static boolean accepts(Node node, PodSpec spec) {
-    return node.status().isTrue("Ready")
-        && LabelSelector.ofLabels(spec.nodeSelector()).matches(node.metadata().labels())
-        && NodeSelector.matches(spec.affinity().nodeAffinity().requiredDuringSchedulingIgnoredDuringExecution(), node)
-        && node.spec().taints().stream().allMatch(taint -> taint.effect() == TaintEffect.PREFER_NO_SCHEDULE
-            || spec.tolerations().stream().anyMatch(toleration -> Taints.tolerates(toleration, taint)));
   }
 }
