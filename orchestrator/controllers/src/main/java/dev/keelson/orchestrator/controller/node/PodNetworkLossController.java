@@ -54,6 +54,7 @@ public final class PodNetworkLossController implements Controller {
   private final ControllerContext context;
   private final Lister<Node> nodes;
   private final Lister<Pod> pods;
+  private final Lister<StatefulSet> sets;
   private final Lister<PersistentVolumeClaim> claims;
   private final Lister<PersistentVolume> volumes;
   private final StatelessPods stateless;
@@ -64,6 +65,7 @@ public final class PodNetworkLossController implements Controller {
     this.context = context;
     this.nodes = context.informers().of(Node.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
+    this.sets = context.informers().of(StatefulSet.TYPE);
     this.claims = context.informers().of(PersistentVolumeClaim.TYPE);
     this.volumes = context.informers().of(PersistentVolume.TYPE);
     this.stateless = new StatelessPods(context);
@@ -139,8 +141,10 @@ public final class PodNetworkLossController implements Controller {
 
   /** Only a StatefulSet waits for a deleted pod to stop. Another owner would run a second one beside it. */
   private boolean isFencedAndMovable(Pod pod, List<Node> all) {
-    return !pod.isDeleting() && !PodPhases.isEnded(pod)
-        && OwnerReferences.controllerKey(pod, StatefulSet.TYPE).isPresent() && Fencing.isMovable(pod, all,
+    var owner = OwnerReferences.controllerKey(pod, StatefulSet.TYPE);
+    return !pod.isDeleting() && !PodPhases.isEnded(pod) && owner.isPresent()
+        && owner.flatMap(sets::get).stream().allMatch(set -> set.spec().template().spec().nodeName().isEmpty())
+        && Fencing.isMovable(pod, all,
             key -> claims.get(key).flatMap(claim -> volumes.get(ObjectKey.of(claim.spec().volumeName()))));
   }
 

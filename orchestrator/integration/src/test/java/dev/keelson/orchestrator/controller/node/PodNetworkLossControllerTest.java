@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
+import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
@@ -65,6 +66,11 @@ class PodNetworkLossControllerTest {
     pod("db", "StatefulSet", true, "");
     pod("pinned", "StatefulSet", true, "volumes: [{name: v, persistentVolumeClaim: {claimName: local}}],");
     localClaim();
+    pod("named", "StatefulSet", true, "");
+    client.create(StatefulSet.TYPE, "default", StatefulSet.of(Yaml.object("""
+        metadata: {name: named}
+        spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {nodeName: cut, %s}}}"""
+        .formatted(CONTAINERS))));
     assertEquals(List.of(), evictedAfter(0));
     assertEquals(List.of(), evictedAfter(9));
     assertEquals(List.of(PodNetworkLossController.TAINT), taints());
@@ -129,7 +135,7 @@ class PodNetworkLossControllerTest {
 
   private List<String> evictedAfter(int seconds) {
     now = now.plusSeconds(seconds);
-    api.awaitCaches(ResourceTypes.NODES, ResourceTypes.PODS, ResourceTypes.REPLICA_SETS,
+    api.awaitCaches(ResourceTypes.NODES, ResourceTypes.PODS, ResourceTypes.REPLICA_SETS, ResourceTypes.STATEFUL_SETS,
         ResourceTypes.PERSISTENT_VOLUMES, ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
     controller.reconcile(ObjectKey.of("cluster"));
     return client.list(Pod.TYPE, Selection.ALL).stream().filter(Pod::isDeleting).map(Pod::name).sorted().toList();
