@@ -22,9 +22,12 @@ import dev.keelson.orchestrator.types.core.v1.Taint;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -36,6 +39,9 @@ public final class PodNetworkLossController implements Controller {
 
   /** Keeps the replacements away. */
   static final String TAINT = "keelson.dev/pod-network-unreachable";
+
+  /** The annotation with the time at which the taint was last removed. No condition of the node changes then. */
+  static final String RECOVERED = "keelson.dev/pod-network-recovered";
 
   /** Longer than agents take to repair a route or change to a tunnel, and servers to find that a machine is dead. */
   private static final Duration TAINT_DELAY = Duration.ofSeconds(8);
@@ -110,6 +116,7 @@ public final class PodNetworkLossController implements Controller {
       } else if (isTainted(node)) {
         var untainted = node.copy();
         untainted.editSpec().editTaints().removeIf(taint -> taint.key().equals(TAINT));
+        untainted.editMetadata().editAnnotations().put(RECOVERED, now.truncatedTo(ChronoUnit.SECONDS).toString());
         context.client().update(Node.TYPE, untainted);
       }
     }
@@ -152,7 +159,17 @@ public final class PodNetworkLossController implements Controller {
     return Taint.empty().setKey(TAINT).setEffect(TaintEffect.NO_SCHEDULE);
   }
 
-  private static boolean isTainted(Node node) {
+  /** When the node's pod network last recovered; empty if it never did, or the annotation is not a time. */
+  static Optional<Instant> recovery(Node node) {
+    try {
+      return Optional.of(node.annotation(RECOVERED)).filter(text -> !text.isEmpty()).map(Instant::parse)
+          .map(time -> time.truncatedTo(ChronoUnit.SECONDS));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
+  }
+
+  static boolean isTainted(Node node) {
     return node.spec().taints().stream().anyMatch(taint -> taint.key().equals(TAINT));
   }
 }

@@ -79,10 +79,13 @@ final class RebalancePlan {
     this.returns = nodes.stream().flatMap(node -> returnOf(node, now).stream()).toList();
   }
 
+  /** A node has returned when it is Ready, and the others reach its pods. */
   private static Optional<Return> returnOf(Node node, Instant now) {
     var registered = node.metadata().creationTimestamp().orElse(now);
-    return node.status().condition("Ready").filter(ready -> ready.isTrue()).flatMap(ready -> ready.lastTransitionTime())
-        .filter(since -> since.isAfter(registered.plus(FIRST_START_MAX)) && !now.isBefore(since.plus(HEALTHY_MIN)))
+    return node.status().condition("Ready").filter(ready -> ready.isTrue() && !PodNetworkLossController.isTainted(node))
+        .flatMap(ready -> ready.lastTransitionTime())
+        .map(ready -> PodNetworkLossController.recovery(node).filter(ready::isBefore).orElse(ready))
+        .filter(since -> since.isAfter(registered.plus(FIRST_START_MAX)) && !since.isAfter(now.minus(HEALTHY_MIN)))
         .map(since -> new Return(node, registered, since));
   }
 

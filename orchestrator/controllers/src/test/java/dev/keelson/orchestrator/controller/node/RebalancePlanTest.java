@@ -103,6 +103,20 @@ final class RebalancePlanTest {
   }
 
   @Test
+  void a_node_also_returns_when_its_pod_network_has_recovered_for_a_minute() {
+    nodes.set(2, node("c", FOUNDED));
+    var annotations = nodes.get(2).editMetadata().editAnnotations();
+    for (var other : List.of("yesterday", Instant.MAX.toString(), RETURNED.plusSeconds(1).toString())) {
+      annotations.put(PodNetworkLossController.RECOVERED, other);
+      assertEquals("idle", next());
+    }
+    annotations.put(PodNetworkLossController.RECOVERED, RETURNED.toString());
+    assertEquals("start a1", next());
+    nodes.get(2).editStatus().setConditions(node("c", RETURNED.plusSeconds(1)).status().conditions());
+    assertEquals("idle", next());
+  }
+
+  @Test
   void pods_stay_that_were_placed_after_the_return_or_are_spread_evenly() {
     pods.forEach(pod -> pod.editMetadata().setCreationTimestamp(RETURNED.plusSeconds(1)));
     assertEquals("idle", next());

@@ -22,7 +22,9 @@ import dev.keelson.orchestrator.types.core.v1.Taint;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,8 @@ class PodNetworkLossControllerTest {
     report("");
     assertEquals(List.of(), evictedAfter(1));
     assertEquals(List.of(), taints());
+    assertEquals(Optional.of(now.truncatedTo(ChronoUnit.SECONDS)),
+        PodNetworkLossController.recovery(client.get(Node.TYPE, ObjectKey.of("cut"))));
     report("cut");
     assertEquals(List.of(), evictedAfter(1));
     assertEquals(List.of(), evictedAfter(1));
