@@ -1,7 +1,13 @@
 package dev.keelson.base;
 
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.PortUnreachableException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -16,6 +22,9 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,12 +36,15 @@ public final class Causes {
   private static final int DEPTH_MAX = 20;
   /** How the listeners of all programs report a TCP port that they cannot open. Group 1 is the port. */
   private static final Pattern LISTEN = Pattern.compile("listen (?:tcp|on|for peers on) \\S*:(\\d{1,5}): (.*)$");
+  /** What a wrapper prints for a cause without a message, as in Netty's {@code null: /10.0.0.1:2380}. */
+  private static final Pattern MISSING =
+      Pattern.compile("(?<=^|: )(null|(\\w+\\.)+[\\w$]+(Exception|Error))(: \\S*/\\S+)?$");
 
   private Causes() {}
 
   /** The message of the failure, completed where it lacks the cause or the remedy. */
   public static String of(Throwable failure) {
-    var message = Objects.requireNonNullElse(failure.getMessage(), "");
+    var message = completed(Objects.requireNonNullElse(failure.getMessage(), ""), failure);
     var file = find(failure, FileSystemException.class);
     if (file.isPresent() && repeats(message, file.get())) {
       return "cannot use " + file.get().getFile() + ": " + ofFile(file.get());
@@ -51,6 +63,28 @@ public final class Causes {
       return message + "; run the command as root (sudo), or correct the permissions";
     }
     return message.isEmpty() ? ofConnection(failure) : message;
+  }
+
+  /** Puts the words for a cause without a message where its wrapper has printed "null" or the name of its class. */
+  private static String completed(String text, Throwable failure) {
+    return chain(failure).anyMatch(cause -> cause.getMessage() == null)
+        ? MISSING.matcher(text).replaceFirst(Matcher.quoteReplacement(ofType(failure))) : text;
+  }
+
+  /** The innermost cause with a known type says the most. */
+  private static String ofType(Throwable failure) {
+    var causes = chain(failure).toList().reversed();
+    var otherwise = has(failure, IOException.class) ? "the connection was closed"
+        : causes.getFirst().getClass().getSimpleName();
+    return causes.stream().map(cause -> switch (cause) {
+      case NoRouteToHostException _ -> "no route to host";
+      case UnresolvedAddressException _, UnknownHostException _ -> "unknown host name";
+      case ConnectException _, PortUnreachableException _ -> "connection refused";
+      case SocketTimeoutException _, TimeoutException _ -> "timed out";
+      case InterruptedException _, InterruptedIOException _, ClosedByInterruptException _ -> "interrupted";
+      case CancellationException _ -> "cancelled";
+      default -> "";
+    }).filter(text -> !text.isEmpty()).findFirst().orElse(otherwise);
   }
 
   private static boolean repeats(String message, Throwable cause) {
@@ -99,9 +133,9 @@ public final class Causes {
       return "unknown host name";
     }
     var first = chain(failure).map(Throwable::getMessage).filter(text -> text != null && !text.isBlank()).findFirst();
-    return first.map(text -> text.replaceFirst("^(\\w+\\.)+[\\w$]+(Exception|Error): ", "")
+    return first.map(text -> completed(text, failure).replaceFirst("^(\\w+\\.)+[\\w$]+(Exception|Error): ", "")
             .replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", ""))
-        .orElse(has(failure, ConnectException.class) ? "connection refused" : "the connection was closed");
+        .orElseGet(() -> ofType(failure));
   }
 
   /** Empty unless the failure is that this machine does not accept the certificate of the other side. */

@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +64,21 @@ final class CausesTest {
     assertEquals("unknown host name",
         Causes.ofConnection(new ConnectException().initCause(new UnresolvedAddressException())));
     assertEquals("No route to host", Causes.ofConnection(new IOException(new ConnectException("No route to host"))));
+  }
+
+  @Test
+  void a_wrapper_does_not_print_null_or_a_class_for_a_cause_without_a_message() {
+    var annotated = new NoRouteToHostException("null: /10.0.0.1:2380").initCause(new NoRouteToHostException());
+    for (var failure : List.of(annotated, new IOException(annotated),
+        new IOException(annotated.getMessage(), annotated), new IOException(new NoRouteToHostException()))) {
+      assertEquals("no route to host", Causes.ofConnection(failure));
+    }
+    assertEquals("no route to host", Causes.of(annotated));
+    assertEquals("timed out", Causes.ofConnection(new IOException(new TimeoutException())));
+    assertEquals("watch failed: the connection was closed",
+        Causes.of(new IOException("watch failed: null", new ClosedChannelException())));
+    assertEquals("IllegalStateException", Causes.of(new IllegalStateException()));
+    assertEquals("Invalid value: null", Causes.of(new IOException("Invalid value: null")));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.member;
 import dev.keelson.api.etcd.member.DiscoveryRegistry.Entry;
 import dev.keelson.api.etcd.member.DiscoveryRegistry.Listing;
 import dev.keelson.api.etcd.member.DiscoveryRegistry.Refusal;
+import dev.keelson.base.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +94,7 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
       }
       throw refused;
     } catch (IOException lost) {
-      throw failed(String.valueOf(lost.getMessage()), "; start this member again");
+      throw failed(Causes.of(lost), "; start this member again");
     }
   }
 
@@ -145,7 +146,7 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
         return question.ask();
       } catch (IOException silent) {
         var pause = Duration.ofSeconds(1L << Math.min(tries, DOUBLINGS_MAX));
-        LOG.atWarn().addKeyValue("url", keys.location()).addKeyValue("reason", String.valueOf(silent.getMessage()))
+        LOG.atWarn().addKeyValue("url", keys.location()).addKeyValue("reason", Causes.of(silent))
             .addKeyValue("backoff", pause.toSeconds() + "s").log("retry connecting to discovery service");
         Thread.sleep(pause);
       }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.codec.ManagedFieldsCut;
 import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
@@ -35,7 +36,7 @@ final class LineStream implements ChangeStream {
       if (closed) {
         return Optional.empty();
       }
-      throw new Unreachable("watch failed: " + broken.getMessage(), broken);
+      throw new Unreachable("watch failed: " + Causes.ofConnection(broken), broken);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.serving.http.client;
 
+import dev.keelson.base.Causes;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.net.SocketException;
@@ -26,9 +27,8 @@ public final class DialException extends IOException {
       case UnknownHostException _ -> "dial tcp: lookup " + host + ": no such host";
       case SSLException refused -> TlsFailure.text(refused);
       case SocketTimeoutException _ -> dial + "i/o timeout";
-      case SocketException failure -> dial + "connect: "
-          + String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
-      default -> dial + cause.getMessage();
+      case SocketException failure -> dial + "connect: " + Causes.of(failure).toLowerCase(Locale.ROOT);
+      default -> dial + Causes.of(cause);
     };
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.client.join;
 
+import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -64,7 +65,7 @@ public record DiscoveredCluster(JoinToken token, String server, List<X509Certifi
       }
       throw unread(refused.text(), refused);
     } catch (Unreachable silent) {
-      throw unread(String.valueOf(silent.getMessage()), silent);
+      throw unread(Causes.of(silent), silent);
     }
   }
 

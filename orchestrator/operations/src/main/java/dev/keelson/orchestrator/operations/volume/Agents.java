@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.volume;
 
+import dev.keelson.base.Causes;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
@@ -35,7 +36,7 @@ public record Agents(RestClient client) {
     private static final long serialVersionUID = 1;
 
     Silent(String node, RuntimeException cause) {
-      super("the agent of node " + node + " does not respond (" + cause.getMessage() + "); check that it runs", cause);
+      super("the agent of node " + node + " does not respond (" + Causes.of(cause) + "); check that it runs", cause);
     }
   }
 
