@@ -15,7 +15,8 @@ const PHRASES = new Map<string | undefined, string>([
   ['NodeUnfenced', 'is no longer fenced'], ['FencingLeaseExpired', 'stopped its fenced pods'],
   ['FencingGuardFailed', 'could not enforce fencing'], ['StartedOffline', 'started without servers'],
   ['SteppedAside', 'stepped aside'], ['CaughtUp', 'caught up'], ['DamagedMemberRemoved', 'was removed for repair'],
-  ['StoreRepaired', 'was repaired'],
+  ['StoreRepaired', 'was repaired'], ['PodNetworkLost', 'lost its pod network'],
+  ['FencingGuardRestarted', 'restarted its fencing guard'], ['DiskAlarmCleared', 'cleared its disk alarm'],
 ]);
 
 /** What has happened to machines, for as long as the cluster keeps events. */

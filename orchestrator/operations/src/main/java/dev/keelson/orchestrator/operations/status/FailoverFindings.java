@@ -18,8 +18,8 @@ public final class FailoverFindings implements Topic {
   private static final String MIXED = "mixed";
   private static final String EVENTS = "failoverEvents";
   private static final int EVENTS_MAX = 4;
-  private static final Set<String> REASONS = Set.of(Machines.LOST, "FailoverHeldBack", "NodeFenced",
-      "FencingLeaseExpired", "FencingGuardFailed", "StartedOffline");
+  private static final Set<String> REASONS = Set.of(Machines.LOST, "FailoverHeldBack", "PodNetworkLost",
+      "NodeFenced", "FencingLeaseExpired", "FencingGuardRestarted", "FencingGuardFailed", "StartedOffline");
 
   public static void addMode(ObjectNode serverReport, String mode) {
     serverReport.put(FIELD, mode);

@@ -41,11 +41,14 @@ final class FailoverFindingsTest {
         [{"reason": "MachineLost", "message": "Silent.", "involvedObject": {"name": "a"},
           "lastTimestamp": "2026-01-01T10:00:00Z"},
          {"reason": "Rebooted"},
+         {"reason": "PodNetworkLost", "message": "Unreachable.", "involvedObject": {"name": "b"},
+          "lastTimestamp": "2026-01-01T10:01:00Z"},
          {"reason": "StartedOffline", "message": "Started\\n2 pods.", "involvedObject": {"name": "a"},
           "lastTimestamp": "2026-01-01T10:05:00Z"}]""").valueStream().map(Event::of).toList());
     assertEquals(Optional.of("""
         fast; the pods of a dead machine are replaced within seconds
           2026-01-01T10:05:00Z a StartedOffline: Started 2 pods.
+          2026-01-01T10:01:00Z b PodNetworkLost: Unreachable.
           2026-01-01T10:00:00Z a MachineLost: Silent."""), new FailoverFindings().summary(report.document()));
     assertEquals(Health.HEALTHY, report.health());
   }
