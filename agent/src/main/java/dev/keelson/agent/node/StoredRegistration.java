@@ -1,10 +1,13 @@
 package dev.keelson.agent.node;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +20,7 @@ public final class StoredRegistration implements Registration {
       + " \"keelson reset\" on it, after which it can join again";
   /** Holds the refusal of a cloned disk, which would otherwise take over when the original is briefly cut off. */
   public static final String CLONED_FILE = "cloned";
+  private static final Pattern ORIGINAL = Pattern.compile("running as (\\S+) ");
   private static final Logger LOG = LoggerFactory.getLogger(StoredRegistration.class);
 
   private final Path data;
@@ -83,6 +87,17 @@ public final class StoredRegistration implements Registration {
   public static String cloned(String name, String address) {
     return "another machine is running as " + name + " (" + address + "), so this disk is probably a clone of its"
         + " disk: run \"keelson reset\" here, and join under another name; to replace that machine, turn it off first";
+  }
+
+  /** The name of the original, if the agent with this data directory has refused to run as its clone. */
+  public static Optional<String> refusedAsCloneOf(Path data) throws IOException {
+    var refusal = data.resolve(CLONED_FILE);
+    if (!Files.exists(refusal)) {
+      return Optional.empty();
+    }
+    // A full disk or a power cut may have left the file empty.
+    var name = ORIGINAL.matcher(Files.readString(refusal, StandardCharsets.ISO_8859_1));
+    return Optional.of(name.find() ? name.group(1) : "the original");
   }
 
   /** A full disk must not keep a node from reporting that. */

@@ -5,6 +5,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -14,8 +15,16 @@ import java.util.Optional;
 public final class CloneCheck {
   private CloneCheck() {}
 
-  /** The name of the running machine of which this one is a clone. Empty also if the configuration is invalid. */
-  public static Optional<String> original(MachineLayout layout) throws IOException, InterruptedException {
+  /**
+   * The name of the machine of which this one is a clone. Unless the agent has found that out before, the original must
+   * run now, and the configuration must be valid.
+   */
+  public static Optional<String> original(MachineLayout layout, Path agentData)
+      throws IOException, InterruptedException {
+    var recorded = StoredRegistration.refusedAsCloneOf(agentData);
+    if (recorded.isPresent()) {
+      return recorded;
+    }
     try (var cluster = new ApiCluster()) {
       return original(layout, new LinuxHost(), cluster).map(Identity::name);
     } catch (UserError invalid) {

@@ -16,15 +16,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Takes a server that is being reset out of its cluster: a member that is gone still counts for the majority. */
 record Departure(Installation installation, Consumer<String> progress) {
   /** Never fails, since a reset is also the way out of a broken cluster. Says what is left to do. */
   void run() throws InterruptedException {
-    // The name and the member of a clone belong to the original.
-    if (Stream.of(StoredRegistration.REMOVED_FILE, StoredRegistration.CLONED_FILE)
-        .map(installation.agentData()::resolve).anyMatch(Files::exists)) {
+    if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       return;
     }
     try {

@@ -78,7 +78,7 @@ final class Reset {
       node.removePods();
     }
     // After the pods have stopped, so that their replacements never run at the same time.
-    var original = CloneCheck.original(layout);
+    var original = CloneCheck.original(layout, installation.agentData());
     if (original.isPresent()) {
       progress.accept("This disk is a clone; " + original.get() + " runs on another machine, and stays in the cluster");
     } else {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.LocalMember;
@@ -419,6 +420,16 @@ final class RecoveryTest {
     changeAddress();
     refused("a clone", "rejoin");
     refused("a clone", "join", "--node-ip=10.0.0.20", cluster.ticket(token));
+  }
+
+  @Test
+  void a_clone_that_its_agent_has_refused_is_known_without_the_original() throws Exception {
+    var data = Files.createDirectories(machine.layout.agentData());
+    assertEquals(Optional.empty(), CloneCheck.original(machine.layout, data));
+    Files.writeString(data.resolve(StoredRegistration.CLONED_FILE), StoredRegistration.cloned("m2", "10.0.0.2"));
+    assertEquals(Optional.of("m2"), CloneCheck.original(machine.layout, data));
+    Files.writeString(data.resolve(StoredRegistration.CLONED_FILE), "");
+    assertEquals(Optional.of("the original"), CloneCheck.original(machine.layout, data));
   }
 
   @Test
