@@ -50,6 +50,8 @@ import picocli.CommandLine.Option;
     footer = {"", "Example: keelson agent --join=abcdef.0123456789abcdef@https://10.0.0.1:6443",
         "Run \"keelson token\" on a server to get the value for --join."})
 public final class AgentCommand implements Callable<Integer> {
+  public static final String DEFAULT_PORT = "10250";
+
   /**
    * May read everything about the pod network: all nodes, services, policies, and the addresses of pods. The node's
    * own user can only read its own objects, as in Kubernetes.
@@ -85,7 +87,7 @@ public final class AgentCommand implements Callable<Integer> {
           + " peers in other networks; for dual-stack, two addresses, separated by a comma (default: none).")
   private List<String> externalAddresses = List.of();
 
-  @Option(names = "--port", paramLabel = "PORT", defaultValue = "10250",
+  @Option(names = "--port", paramLabel = "PORT", defaultValue = DEFAULT_PORT,
       description = "HTTPS port of the kubelet API, which serves logs, exec, port forwarding and metrics"
           + " (default: ${DEFAULT-VALUE}).")
   private int port;

@@ -81,7 +81,7 @@ public record Needs(Use use, MachineConfig config, Map<String, String> shared, M
   }
 
   int agentPort() {
-    return Integer.parseInt(config.agent("port").orElse("10250"));
+    return config.agentPort();
   }
 
   int apiPort() {

@@ -144,6 +144,11 @@ public final class MachineConfig {
     return Optional.ofNullable(agent.get(key)).map(Value::text);
   }
 
+  /** The port of the agent's kubelet API. */
+  public int agentPort() {
+    return Integer.parseInt(agent("port").orElse(AgentCommand.DEFAULT_PORT));
+  }
+
   /** The program's command line. It may contain secrets. */
   public List<String> flags(Program program) {
     return flags(values(program).values());

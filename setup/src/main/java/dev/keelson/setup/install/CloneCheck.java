@@ -48,8 +48,7 @@ public final class CloneCheck {
       return identity;
     }
     var files = MachineFiles.of(layout, config);
-    int port = Integer.parseInt(config.agent("port").orElse("10250"));
-    return cluster.servesAsNode(files, identity.get(), port) || cluster.runsMemberElsewhere(files, own)
+    return cluster.servesAsNode(files, identity.get(), config.agentPort()) || cluster.runsMemberElsewhere(files, own)
         ? identity : Optional.empty();
   }
 }
