@@ -9,6 +9,7 @@ import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
 import dev.keelson.agent.runtime.container.ContainerWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.orchestrator.pod.StopDelay;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,11 +46,12 @@ final class ContainerStops {
     var address = pod.run().address();
     var time = withTimeForHook(object, grace);
     var hook = container.preStop().claim();
+    var definition = StopDelay.applyTo(container.spec().definition(), object);
     return () -> {
       try {
         switch (hook) {
           case PreStopHook.Pending _ ->
-              containers.halt(object, container.spec().definition(), id, address, time, warning(pod, container.spec()));
+              containers.halt(object, definition, id, address, time, warning(pod, container.spec()));
           case PreStopHook.Early(var finished) -> containers.endAfter(finished, id, time);
           case PreStopHook.Claimed _ -> containers.end(id, grace);
         }

@@ -36,6 +36,7 @@ import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.pod.StopDelay;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import dev.keelson.orchestrator.value.Quantity;
@@ -507,6 +508,24 @@ final class PodNodeTest {
       assertEquals("", runtime.awaitEmpty(PATIENCE));
       assertEquals(List.of("true"), runtime.awaitCommands(1, PATIENCE));
       assertEquals(List.of(2L, 2L), runtime.graces());
+    }
+  }
+
+  @Test
+  void a_pod_that_requests_a_delay_spends_it_of_its_grace_period_before_the_signal() throws Exception {
+    long grace = PATIENCE.toSeconds() * SPEED;
+    var pod = Pod.of(pod(1));
+    pod.editMetadata().editAnnotations().put(StopDelay.ANNOTATION, "true");
+    pod.editSpec().setTerminationGracePeriodSeconds(grace);
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock")); var node = node(cri)) {
+      node.podChanged(Optional.empty(), Optional.of(pod));
+      await(List.of(pod.tree()), "Running");
+      var deleted = pod.copy();
+      deleted.editMetadata().setDeletionTimestamp(Instant.EPOCH).setDeletionGracePeriodSeconds(grace);
+      node.podChanged(Optional.of(pod), Optional.of(deleted));
+      assertEquals("", runtime.awaitEmpty(PATIENCE));
+      assertEquals(List.of(true, true), runtime.graces().stream().map(left -> left < grace - 2 * SPEED).toList());
     }
   }
 

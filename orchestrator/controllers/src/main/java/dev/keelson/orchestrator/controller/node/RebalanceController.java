@@ -12,11 +12,13 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.node.RebalancePlan.Step;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.pods.SurgePods;
 import dev.keelson.orchestrator.controller.pods.Templates;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.pod.StopDelay;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;
@@ -138,6 +140,7 @@ public final class RebalanceController implements Controller {
 
   private void evict(Step.Evict step) {
     var old = step.old();
+    delayStop(old);
     var eviction = Eviction.TYPE.create();
     eviction.editMetadata().setName(old.name()).setNamespace(old.namespace());
     eviction.editDeleteOptions().editPreconditions().setUid(old.uid());
@@ -151,6 +154,7 @@ public final class RebalanceController implements Controller {
   private void cancel(Step.Cancel step) {
     try {
       step.attempts().ifPresent(attempts -> noteAttempts(step.old(), attempts));
+      delayStop(step.surge());
     } finally {
       context.client().deleteIfThere(Pod.TYPE, ObjectKey.of(step.surge()), Deletion.usual().ifUid(step.surge().uid()));
       expectations.deleted(CLUSTER, step.surge());
@@ -159,9 +163,19 @@ public final class RebalanceController implements Controller {
   }
 
   private void noteAttempts(Pod old, String attempts) {
+    annotate(old, RebalancePlan.ATTEMPTS, attempts);
+  }
+
+  private void delayStop(Pod pod) {
+    if (Pods.isReady(pod) && !StopDelay.isRequested(pod)) {
+      annotate(pod, StopDelay.ANNOTATION, "true");
+    }
+  }
+
+  private void annotate(Pod pod, String key, String value) {
     var patch = Pod.empty();
-    patch.editMetadata().setUid(old.uid()).editAnnotations().put(RebalancePlan.ATTEMPTS, attempts);
-    expectations.changed(CLUSTER, context.client().patch(Pod.TYPE, ObjectKey.of(old), Patch.merge(patch)));
+    patch.editMetadata().setUid(pod.uid()).editAnnotations().put(key, value);
+    expectations.changed(CLUSTER, context.client().patch(Pod.TYPE, ObjectKey.of(pod), Patch.merge(patch)));
   }
 
   private void reportKept(ReplicaSet set, Pod old, String reason) {

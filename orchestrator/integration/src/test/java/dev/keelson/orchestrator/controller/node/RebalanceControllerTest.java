@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
@@ -18,6 +19,7 @@ import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
+import dev.keelson.orchestrator.pod.StopDelay;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -76,6 +78,8 @@ final class RebalanceControllerTest {
     assertEquals(2, client.get(ReplicaSet.TYPE, WEB).status().replicas());
     run(surge(), "b");
     assertEquals(List.of("a", "b"), step());
+    assertEquals(List.of(true), client.list(Pod.TYPE, Selection.ALL).stream().filter(StopDelay::isRequested)
+        .map(Pod::isDeleting).toList());
     assertEquals(List.of("a", "b"), step());
     assertEquals(2, client.get(ReplicaSet.TYPE, WEB).status().readyReplicas());
   }
@@ -87,6 +91,7 @@ final class RebalanceControllerTest {
     var surge = surge();
     run(surge, "a");
     step();
+    assertTrue(StopDelay.isRequested(client.get(Pod.TYPE, ObjectKey.of(surge))));
     kubelet.remove(surge.tree());
     step();
     assertEquals(before, pods().stream().map(Pod::name).toList());
