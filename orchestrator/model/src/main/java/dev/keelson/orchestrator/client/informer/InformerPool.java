@@ -16,7 +16,7 @@ public final class InformerPool {
   private final SplittableGenerator random;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<ResourceType, Informer> byType = new HashMap<>();
-  private final Set<Informers> users = new HashSet<>();
+  private final Set<PooledInformers> users = new HashSet<>();
 
   /**
    * Nothing is followed yet.
@@ -30,7 +30,7 @@ public final class InformerPool {
 
   /** For one more user. */
   public Informers open() {
-    var informers = new Informers(this);
+    var informers = new PooledInformers(this);
     lock.lock();
     try {
       users.add(informers);
@@ -40,7 +40,7 @@ public final class InformerPool {
     return informers;
   }
 
-  Informer of(Informers user, ResourceType type) {
+  Informer of(PooledInformers user, ResourceType type) {
     lock.lock();
     try {
       var informer = byType.computeIfAbsent(type, _ -> {
@@ -55,7 +55,7 @@ public final class InformerPool {
   }
 
   /** The informer ends if nobody else uses it. */
-  void leave(Informers user, ResourceType type) {
+  void leave(PooledInformers user, ResourceType type) {
     lock.lock();
     try {
       var informer = byType.get(type);
@@ -72,7 +72,7 @@ public final class InformerPool {
   }
 
   /** The informers end with their last user. */
-  void leave(Informers user) {
+  void leave(PooledInformers user) {
     lock.lock();
     try {
       users.remove(user);
