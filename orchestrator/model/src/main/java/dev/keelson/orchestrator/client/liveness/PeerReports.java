@@ -79,16 +79,23 @@ public final class PeerReports {
 
   /**
    * The Ready nodes whose pods most of their observers cannot reach. An observer counts only if it reaches at least
-   * half of its own neighbours. No node is isolated if those name half of the cluster, as after an even split.
+   * half of its own neighbours, and only while those name less than half of the cluster, unlike after an even split.
+   * One such observer is enough if all others agree with it, and few nodes are in that state.
    */
   public static SortedSet<String> isolated(Collection<Node> nodes) {
     long size = nodes.stream().filter(PeerReports::counts).count();
     long observers = Math.min(NEIGHBOURS_MAX, size - 1);
-    var votes = unreachable(nodes).values().stream().filter(names -> 2L * names.size() <= observers)
-        .flatMap(Set::stream).collect(Collectors.groupingBy(name -> name, Collectors.counting()));
-    boolean isMinority = 2L * votes.size() < size;
-    votes.values().removeIf(count -> !isMinority || 2 * count <= observers);
-    return new TreeSet<>(votes.keySet());
+    var reports = unreachable(nodes).values();
+    var votes = count(reports.stream().filter(names -> 2L * names.size() <= observers));
+    var unanimous = count(reports.stream());
+    unanimous.values().removeIf(count -> count < observers);
+    return votes.entrySet().stream().filter(vote -> (2L * votes.size() < size && 2 * vote.getValue() > observers)
+            || (2L * unanimous.size() < size && unanimous.containsKey(vote.getKey())))
+        .map(Map.Entry::getKey).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Map<String, Long> count(Stream<SortedSet<String>> reports) {
+    return reports.flatMap(Set::stream).collect(Collectors.groupingBy(name -> name, Collectors.counting()));
   }
 
   private static boolean counts(Node node) {

@@ -27,6 +27,10 @@ class PeerReportsTest {
       everything                  | a:bc b:ac c:ab                | ''
       an even split               | a:cd b:cd c:ab d:ab           | ''
       a minority                  | a:de b:de c:de d:abc e:abc    | de
+      one, and a further path     | a:bd b:ad c:d d:abc           | d
+      the same among five         | a:be b:ae c:e d:e e:abcd      | e
+      half of the nodes           | a:cd b:cd c:abd d:abc         | ''
+      everything, with one silent | a:bcd b:acd c:abd d:          | ''
       a node that is down         | a:c b:c !c:                   | ''
       the report of one that is   | a:c !b:c c:a                  | ''
       a report of a former agent  | a:c ?b:c c:a                  | ''
