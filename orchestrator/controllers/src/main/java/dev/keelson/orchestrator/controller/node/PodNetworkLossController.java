@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Moves pods away from a node that works, but that {@linkplain PeerReports#isolated most others cannot reach} over the
@@ -65,7 +66,25 @@ public final class PodNetworkLossController implements Controller {
   private final Lister<PersistentVolume> volumes;
   private final StatelessPods stateless;
   private final EvictionPace pace = new EvictionPace();
-  private final Map<String, Instant> isolatedSince = new ConcurrentHashMap<>();
+  private final Map<String, Isolation> isolations = new ConcurrentHashMap<>();
+
+  /**
+   * How long a node has been isolated. The count pauses while the node is not Ready, because reports about it mean
+   * nothing then. If it started again, a node whose link also flaps would keep its pods.
+   *
+   * @param seen the last check, if that found the node isolated
+   */
+  private record Isolation(Duration duration, Optional<Instant> seen) {
+    static final Isolation NONE = new Isolation(Duration.ZERO, Optional.empty());
+
+    Isolation lastingUntil(Instant now) {
+      return new Isolation(duration.plus(Duration.between(seen.orElse(now), now)), Optional.of(now));
+    }
+
+    Isolation paused() {
+      return new Isolation(duration, Optional.empty());
+    }
+  }
 
   public PodNetworkLossController(ControllerContext context) {
     this.context = context;
@@ -100,11 +119,14 @@ public final class PodNetworkLossController implements Controller {
     var all = nodes.all();
     var isolated = PeerReports.isolated(all);
     var now = context.clock().instant();
-    isolatedSince.keySet().retainAll(isolated);
+    var down = all.stream().filter(node -> !PeerReports.isReady(node)).map(Node::name).collect(Collectors.toSet());
+    isolations.keySet().removeIf(name -> !isolated.contains(name) && !down.contains(name));
+    isolations.replaceAll((name, before) -> down.contains(name) ? before.paused() : before);
+    isolated.forEach(name -> isolations.put(name, isolations.getOrDefault(name, Isolation.NONE).lastingUntil(now)));
     var zones = ZoneStates.count(all, node -> PeerReports.isReady(node) && !isolated.contains(node.name()), now);
     for (var node : all) {
       if (isolated.contains(node.name())) {
-        var duration = Duration.between(isolatedSince.computeIfAbsent(node.name(), _ -> now), now);
+        var duration = isolations.getOrDefault(node.name(), Isolation.NONE).duration();
         if (isTainted(node)) {
           evacuate(node, duration, all);
         } else if (duration.compareTo(TAINT_DELAY) >= 0 && pace.mayEvict(node, zones, now)) {
@@ -113,7 +135,7 @@ public final class PodNetworkLossController implements Controller {
           context.client().update(Node.TYPE, tainted);
           context.events().record(node, EventType.WARNING, "PodNetworkLost", evidence(node));
         }
-      } else if (isTainted(node)) {
+      } else if (isTainted(node) && !down.contains(node.name())) {
         var untainted = node.copy();
         untainted.editSpec().editTaints().removeIf(taint -> taint.key().equals(TAINT));
         untainted.editMetadata().editAnnotations().put(RECOVERED, now.truncatedTo(ChronoUnit.SECONDS).toString());

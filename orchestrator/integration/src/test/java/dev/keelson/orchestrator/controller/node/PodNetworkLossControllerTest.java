@@ -97,6 +97,24 @@ class PodNetworkLossControllerTest {
     assertEquals(List.of(), taints());
   }
 
+  @Test
+  void the_count_pauses_and_the_taint_stays_while_the_node_is_not_ready() {
+    pod("web", "ReplicaSet", false, "");
+    assertEquals(List.of(), evictedAfter(0));
+    assertEquals(List.of(), evictedAfter(9));
+    ready("Unknown");
+    assertEquals(List.of(), evictedAfter(1));
+    assertEquals(List.of(PodNetworkLossController.TAINT), taints());
+    ready("True");
+    assertEquals(List.of(), evictedAfter(60));
+    assertEquals(List.of("web"), evictedAfter(1));
+  }
+
+  private void ready(String status) {
+    client.patch(Node.TYPE, ObjectKey.of("cut"),
+        Patch.merge(Yaml.object("status: {conditions: [{type: Ready, status: '" + status + "'}]}")).status());
+  }
+
   private void report(String unreachable) {
     for (var name : List.of("a", "b")) {
       client.patch(Node.TYPE, ObjectKey.of(name), Patch.merge(
