@@ -125,7 +125,7 @@ public final class LossDetector {
   }
 
   /** Whether the machine may be dead: it is silent, and has shown no sign of life since, or is lost all the same. */
-  synchronized boolean isSilent() {
+  public synchronized boolean isSilent() {
     return own == Reachability.SILENT && (!aliveDuringSilence || loss().isPresent());
   }
 

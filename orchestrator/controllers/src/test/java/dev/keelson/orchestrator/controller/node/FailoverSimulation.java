@@ -1,14 +1,12 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.fencing.FencedNodes;
 import dev.keelson.orchestrator.fencing.Fencing;
-import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
-import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,56 +14,58 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Four machines that run a fenced StatefulSet, with the network between them and its faults. Times are milliseconds
- * of true time, which no machine can read. One thread, so a seed replays a run.
+ * Four machines, each with a server and an agent, and the passing of time. Times are milliseconds of true time, which
+ * no agent can read. One thread works at a time, so a seed replays a run.
  */
 final class FailoverSimulation {
-  static final List<String> PODS = List.of("db-0", "db-1", "db-2");
+  static final int MACHINES = 4;
+  static final long STEP = 250;
 
-  private static final long STEP = 250;
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
   private static final long FAULT_MAX = 70_000;
   private static final long ELECTION = 2_000;
-  /** A reset, a quick boot and a slow one. */
-  private static final List<Long> RETURNS = List.of(2_000L, 20_000L, 60_000L);
-  private static final Pod TEMPLATE = Pod.of(Yaml.object("""
-      metadata: {annotations: {keelson.dev/fencing: 'true'}, ownerReferences: [{kind: StatefulSet, controller: true}]}
-      status: {phase: Pending, conditions: [{type: PodScheduled, status: 'True'}]}"""));
 
   final SplittableRandom random;
-  final SimulatedObjects objects = new SimulatedObjects();
+  final SimulatedObjects objects = new SimulatedObjects(() -> instant().truncatedTo(ChronoUnit.SECONDS));
+  final SimulatedNetwork network = new SimulatedNetwork(this, MACHINES);
   final List<SimulatedMachine> machines = new ArrayList<>();
+  final SimulatedWorkloads workloads;
   private final PlantedBug bug;
   private final List<SimulatedMonitor> monitors = new ArrayList<>();
-  private final Map<Long, List<Runnable>> arrivals = new HashMap<>();
-  private final Map<Link, Long> cutUntil = new HashMap<>();
+  private final Map<Long, List<Runnable>> agenda = new HashMap<>();
   private final Map<String, Long> renewed = new HashMap<>();
   private SimulatedLeader leader;
+  private boolean leaderStopped;
   private long now;
-  private long faultsUntil;
+  private long stormUntil;
   private long noMajorityUntil;
   private long leaderSeen;
-
-  private record Link(SimulatedMachine from, SimulatedMachine to) {}
 
   FailoverSimulation(long seed, PlantedBug bug) {
     this.bug = bug;
     random = new SplittableRandom(seed);
-    for (var name : List.of("a", "b", "c", "d")) {
-      machines.add(new SimulatedMachine(name, this));
-      var node = Node.empty();
-      node.editMetadata().setName(name);
-      objects.put(Node.TYPE, node);
-    }
-    leader = new SimulatedLeader(machines.getFirst(), this);
+    IntStream.range(0, MACHINES).forEach(index -> machines.add(new SimulatedMachine(index, this)));
     machines.forEach(server -> machines.stream().filter(target -> !target.equals(server))
         .forEach(target -> monitors.add(new SimulatedMonitor(server, target, this))));
+    workloads = new SimulatedWorkloads(this);
+    leader = new SimulatedLeader(machines.getFirst(), this);
   }
 
   long now() {
     return now;
+  }
+
+  Instant instant() {
+    return START.plusMillis(now);
+  }
+
+  /** Runs the task in the first step from that time on. */
+  void at(long time, Runnable task) {
+    agenda.computeIfAbsent(Math.max(now + STEP, Math.ceilDiv(time, STEP) * STEP), _ -> new ArrayList<>()).add(task);
   }
 
   boolean has(PlantedBug planted) {
@@ -76,26 +76,61 @@ final class FailoverSimulation {
     return leader.machine;
   }
 
-  void elect(SimulatedMachine machine) {
-    leader = new SimulatedLeader(machine, this);
-    monitorsOf(machine).forEach(SimulatedMonitor::elected);
+  SimulatedLeader term() {
+    return leader;
   }
 
-  private Stream<SimulatedMonitor> monitorsOf(SimulatedMachine server) {
+  boolean isLeading(SimulatedLeader term) {
+    return term.equals(leader) && !leaderStopped && leader().isActive();
+  }
+
+  void elect(SimulatedMachine machine) {
+    leader = new SimulatedLeader(machine, this);
+    leaderStopped = false;
+    leaderSeen = now;
+  }
+
+  void serverStopped(SimulatedMachine machine) {
+    monitorsOf(machine).forEach(SimulatedMonitor::restart);
+    leaderStopped |= machine.equals(leader());
+  }
+
+  /** A leader hands over at once. */
+  void shutDown(SimulatedMachine machine, long bootAt) {
+    machine.agent.shutDown(bootAt);
+    if (machine.equals(leader())) {
+      machines.stream().filter(this::canLead).findFirst().ifPresent(this::elect);
+    }
+  }
+
+  /** A machine that is off does not vote here; only {@link #loseMajority} stops the store. */
+  private boolean canLead(SimulatedMachine machine) {
+    int votes = 0;
+    for (var other : machines) {
+      votes += !other.isUp() ? 0 : network.connects(machine, other) ? 1 : -1;
+    }
+    return machine.hasServer() && votes > 0;
+  }
+
+  boolean hasMajority() {
+    return now >= noMajorityUntil && machines.stream().anyMatch(this::canLead);
+  }
+
+  void loseMajority(long until) {
+    noMajorityUntil = until;
+  }
+
+  Stream<SimulatedMonitor> monitorsOf(SimulatedMachine server) {
     return monitors.stream().filter(each -> each.server.equals(server));
   }
 
-  List<SimulatedMachine> hosts(String pod) {
-    return machines.stream().filter(machine -> machine.runs(pod)).toList();
+  List<SimulatedMachine> hosts(String workload) {
+    return machines.stream().filter(machine -> machine.replicas(workload) > 0).toList();
   }
 
-  boolean countsAsDead(SimulatedMachine machine) {
-    return monitorsOf(leader()).anyMatch(each -> each.target.equals(machine) && each.isLost());
-  }
-
-  /** Returns when the last fault is over. */
-  void runWithFaults(long millis) {
-    faultsUntil = now + millis;
+  /** Piles up faults, with late messages and stale caches. Returns when the last one is over. */
+  void runStorm(long millis) {
+    stormUntil = now + millis;
     run(millis + FAULT_MAX);
   }
 
@@ -109,113 +144,56 @@ final class FailoverSimulation {
   private void step() {
     now += STEP;
     if (isUnlucky(40)) {
-      injectFault(anyMachine(), now + random.nextLong(FAULT_MAX));
+      var faults = SimulatedFault.values();
+      faults[random.nextInt(faults.length)].inject(this, anyMachine(), now + random.nextLong(FAULT_MAX));
     }
-    Optional.ofNullable(arrivals.remove(now)).ifPresent(messages -> messages.forEach(Runnable::run));
+    Optional.ofNullable(agenda.remove(now)).ifPresent(tasks -> tasks.forEach(Runnable::run));
     machines.forEach(SimulatedMachine::step);
     monitors.forEach(SimulatedMonitor::step);
-    for (var pod : PODS) {
+    for (var pod : SimulatedWorkloads.FENCED) {
       if (hosts(pod).size() > 1) {
         throw violation(pod + " runs twice");
       }
-      replaceIfMissing(pod);
     }
-    if (leader().isActive()) {
+    if (leaderStopped ? has(PlantedBug.STOPPED_SERVER_STAYS_LEADER) && leader().isUp() : canLead(leader())) {
       leaderSeen = now;
     } else if (now - leaderSeen >= ELECTION) {
-      machines.stream().filter(SimulatedMachine::isActive).findFirst().ifPresent(this::elect);
+      machines.stream().filter(this::canLead).findFirst().ifPresent(this::elect);
     }
-    leader.step(machines.get((int) (now / STEP % machines.size())).name);
-  }
-
-  private void injectFault(SimulatedMachine machine, long until) {
-    switch (random.nextInt(19)) {
-      case 0 -> powerOff(machine, until);
-      case 1 -> machine.suspend(until);
-      case 2, 3 -> machine.pause(until);
-      case 4 -> machine.restartAgent();
-      case 5 -> machine.holdCache(until);
-      case 6 -> leader.holdCache(until);
-      case 7 -> elect(machine);
-      case 8 -> loseMajority(until);
-      case 9 -> objects.delete(Lease.TYPE, machine.name, Deletion.usual());
-      case 10, 11 -> machines.forEach(other -> cutUntil.put(new Link(machine, other), until));
-      case 12 -> machines.forEach(other -> cutUntil.put(new Link(other, machine), until));
-      case 13 -> cutUntil.put(new Link(machine, leader()), until);
-      case 14 -> powerOff(machine, now + RETURNS.get(random.nextInt(RETURNS.size())));
-      case 15 -> machines.forEach(each -> powerOff(each, each.equals(machine) ? until : now + RETURNS.getFirst()));
-      case 16 -> flap(machine, until);
-      default -> cutUntil.put(new Link(machine, anyMachine()), until);
-    }
-  }
-
-  private void powerOff(SimulatedMachine machine, long until) {
-    machine.powerOff(until);
-    monitorsOf(machine).forEach(SimulatedMonitor::restart);
-  }
-
-  /** The machine's link is down for the first half of each period. */
-  private void flap(SimulatedMachine machine, long until) {
-    long period = 2 * STEP * random.nextLong(2, 20);
-    for (long at = now + STEP; at + period < until; at += period) {
-      arrivals.computeIfAbsent(at, _ -> new ArrayList<>())
-          .add(() -> machines.forEach(other -> cutUntil.put(new Link(machine, other), now + period / 2)));
-    }
-  }
-
-  void loseMajority(long until) {
-    noMajorityUntil = until;
-  }
-
-  /** The StatefulSet controller and the scheduler. During faults, the scheduler may miss a taint. */
-  private void replaceIfMissing(String name) {
-    if (objects.find(Pod.TYPE, name).isEmpty() && now >= noMajorityUntil) {
-      var feasible = machines.stream()
-          .filter(each -> !FencedNodes.isFenced(objects.get(Node.TYPE, each.name)) || isUnlucky(3)).toList();
-      if (!feasible.isEmpty()) {
-        var pod = TEMPLATE.copy();
-        pod.editMetadata().setName(name);
-        pod.editSpec().setNodeName(feasible.get(random.nextInt(feasible.size())).name);
-        objects.put(Pod.TYPE, pod);
+    if (isLeading(leader)) {
+      if (now >= noMajorityUntil) {
+        workloads.step();
       }
+      leader.step();
     }
   }
 
   Lease renew(Lease lease) {
-    boolean creates = lease.uid().isEmpty() && objects.find(Lease.TYPE, lease.name()).isEmpty();
-    var stored = creates ? objects.put(Lease.TYPE, lease) : objects.update(Lease.TYPE, lease);
+    var kind = Lease.TYPE.kind();
+    var stored = lease.uid().isEmpty() ? objects.create(kind, lease) : objects.update(kind, lease);
     renewed.put(lease.name(), now);
-    monitorsOf(leader()).filter(each -> each.target.name.equals(lease.name())).forEach(SimulatedMonitor::heartbeat);
-    return stored;
+    leader.heartbeat(lease.name());
+    return Lease.of(stored.tree());
   }
 
-  Lease revoke(Lease lease) {
-    var stored = has(PlantedBug.REVOCATION_IGNORES_VERSION)
-        ? objects.put(Lease.TYPE, lease) : objects.update(Lease.TYPE, lease);
+  ApiObject revoke(Lease lease) {
+    var kind = Lease.TYPE.kind();
+    var stored = has(PlantedBug.REVOCATION_IGNORES_VERSION) ? objects.put(kind, lease) : objects.update(kind, lease);
     if (now - renewed.getOrDefault(lease.name(), now) < Fencing.LEASE.toMillis()) {
       throw violation("the lease of " + lease.name() + " is revoked early");
     }
     return stored;
   }
 
-  /** A message may be lost, or arrive many seconds late. */
-  void send(SimulatedMachine from, SimulatedMachine to, Runnable onArrival) {
-    if (delivers(from, to)) {
-      long steps = isUnlucky(10) ? random.nextLong(1, 100) : 1;
-      arrivals.computeIfAbsent(now + steps * STEP, _ -> new ArrayList<>()).add(onArrival);
-    }
-  }
-
-  boolean answers(SimulatedMachine target, SimulatedMachine prober) {
-    return delivers(prober, target) && delivers(target, prober);
-  }
-
   boolean hasApi(SimulatedMachine machine) {
-    return answers(leader(), machine);
+    return network.connects(machine, apiServer(machine));
   }
 
-  private boolean delivers(SimulatedMachine from, SimulatedMachine to) {
-    return from.isUp() && to.isUp() && (from.equals(to) || now >= cutUntil.getOrDefault(new Link(from, to), 0L));
+  /** An agent that cannot reach the leader uses another server that can. */
+  SimulatedMachine apiServer(SimulatedMachine client) {
+    return network.connects(client, leader()) ? leader() : machines.stream()
+        .filter(server -> server.hasServer() && network.connects(client, server) && network.connects(server, leader()))
+        .findFirst().orElse(leader());
   }
 
   void delayLeader() {
@@ -247,11 +225,11 @@ final class FailoverSimulation {
     return new IllegalStateException("at " + now + " ms: " + what);
   }
 
-  private boolean isUnlucky(int oneIn) {
-    return now < faultsUntil && random.nextInt(oneIn) == 0;
+  boolean isUnlucky(int oneIn) {
+    return now < stormUntil && random.nextInt(oneIn) == 0;
   }
 
-  private SimulatedMachine anyMachine() {
+  SimulatedMachine anyMachine() {
     return machines.get(random.nextInt(machines.size()));
   }
 }

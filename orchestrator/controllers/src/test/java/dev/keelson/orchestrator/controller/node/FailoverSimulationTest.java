@@ -24,7 +24,7 @@ final class FailoverSimulationTest {
   @Seeds(30)
   void after_any_faults_all_pods_run_and_survive_the_loss_of_the_leader(long seed) {
     var world = new FailoverSimulation(seed, PlantedBug.NONE);
-    world.runWithFaults(FAULTS_MILLIS);
+    world.runStorm(FAULTS_MILLIS);
     world.run(30_000);
     assertAllRun(world);
     world.machines.forEach(each -> assertFalse(FencedNodes.isFenced(world.objects.get(Node.TYPE, each.name))));
@@ -33,9 +33,16 @@ final class FailoverSimulationTest {
     world.elect(victim);
     victim.powerOff(Long.MAX_VALUE);
     world.run(5_000);
-    assertTrue(world.countsAsDead(victim));
+    assertTrue(world.term().loss(victim.name).isPresent());
     world.run(40_000);
     assertAllRun(world);
+  }
+
+  /** The seeds begin with each fault in turn. */
+  @Seeds(60)
+  void an_episode_keeps_the_rules_of_progress(long seed) {
+    var faults = SimulatedFault.OF_EPISODES;
+    new SimulatedEpisode(seed, PlantedBug.NONE).play(faults.get(Math.floorMod(seed, faults.size())));
   }
 
   @Seeds(5)
@@ -73,10 +80,36 @@ final class FailoverSimulationTest {
       "REVOCATION_IGNORES_VERSION, is revoked early",
       "PEERS_CONFIRM_WITHOUT_PROBING, although it answers",
       "INQUIRY_ENDS_AT_SIGN_OF_LIFE, although nobody reaches it"})
-  void a_planted_bug_is_found(PlantedBug bug, String violation) {
+  void a_planted_bug_is_found_in_a_storm(PlantedBug bug, String violation) {
     var found = assertThrows(IllegalStateException.class, () -> LongStream.range(0, 300)
-        .forEach(seed -> new FailoverSimulation(seed, bug).runWithFaults(FAULTS_MILLIS)));
+        .forEach(seed -> new FailoverSimulation(seed, bug).runStorm(FAULTS_MILLIS)));
     assertTrue(found.toString().endsWith(violation), found::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+      "PODS_ISOLATED, EVICTION_IS_FORCED, runs twice",
+      "PODS_DEAF, PEERS_ARE_NOT_REPORTED, is not replaced in time",
+      "PODS_ISOLATED, PEER_STAYS_UNREACHABLE, has not recovered",
+      "PODS_ISOLATED, PEER_STAYS_UNREACHABLE, is stopped without need",
+      "PODS_PARTITIONED_FROM_PEER, PEER_STAYS_UNREACHABLE, loses a replica without a fault",
+      "PODS_ISOLATED, RECOVERY_IS_NOT_RECORDED, have not spread again",
+      "SHUTDOWN, SHUTDOWN_IS_NOT_ANNOUNCED, is not replaced in time",
+      "SHUTDOWN, HANDOVER_DOES_NOT_WAIT, runs twice",
+      "POWER_CUT, POD_IS_READY_TOO_SOON, loses a replica without a fault",
+      "ROLLOUT, POD_IS_READY_TOO_SOON, loses a replica without a fault",
+      "DRAIN, AGENT_REMOVES_RUNNING_POD, runs twice",
+      "FULL_OR_DAMAGED_DISK, STOPPED_SERVER_STAYS_LEADER, is not replaced in time",
+      "RESTART_OF_SERVERS, STOPPED_SERVER_STAYS_LEADER, is not replaced in time"})
+  void a_planted_bug_is_found_in_an_episode(SimulatedFault fault, PlantedBug bug, String violation) {
+    assertTrue(LongStream.range(0, 300).anyMatch(seed -> {
+      try {
+        new SimulatedEpisode(seed, bug).play(fault);
+        return false;
+      } catch (IllegalStateException found) {
+        return found.toString().endsWith(violation);
+      }
+    }));
   }
 
   private static FailoverSimulation started(long seed) {
@@ -87,6 +120,6 @@ final class FailoverSimulationTest {
   }
 
   private static void assertAllRun(FailoverSimulation world) {
-    FailoverSimulation.PODS.forEach(pod -> assertEquals(1, world.hosts(pod).size(), pod));
+    SimulatedWorkloads.FENCED.forEach(pod -> assertEquals(1, world.hosts(pod).size(), pod));
   }
 }

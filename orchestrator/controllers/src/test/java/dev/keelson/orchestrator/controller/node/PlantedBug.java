@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.controller.node;
 
-
-
 /** Mistakes that the simulation must notice, to show that its faults and checks are strong enough. */
 enum PlantedBug {
   NONE,
@@ -11,5 +9,14 @@ enum PlantedBug {
   DELETION_IGNORES_VERSION,
   REVOCATION_IGNORES_VERSION,
   PEERS_CONFIRM_WITHOUT_PROBING,
-  INQUIRY_ENDS_AT_SIGN_OF_LIFE
+  INQUIRY_ENDS_AT_SIGN_OF_LIFE,
+  EVICTION_IS_FORCED,
+  PEERS_ARE_NOT_REPORTED,
+  PEER_STAYS_UNREACHABLE,
+  SHUTDOWN_IS_NOT_ANNOUNCED,
+  HANDOVER_DOES_NOT_WAIT,
+  RECOVERY_IS_NOT_RECORDED,
+  POD_IS_READY_TOO_SOON,
+  AGENT_REMOVES_RUNNING_POD,
+  STOPPED_SERVER_STAYS_LEADER
 }

@@ -1,71 +1,92 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.types.ApiObject;
-import dev.keelson.orchestrator.types.ObjectType;
-import dev.keelson.orchestrator.types.coordination.v1.Lease;
-import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.types.core.v1.Pod;
-import java.lang.reflect.Proxy;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
+import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.controller.deployment.DeploymentController;
+import dev.keelson.orchestrator.controller.machine.LossDetector;
+import dev.keelson.orchestrator.controller.machine.MachineStates;
+import dev.keelson.orchestrator.controller.replica.ReplicaController;
+import dev.keelson.orchestrator.controller.replica.ReplicaKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs the real {@link NodeFencer}s. Time passes during their requests, and another leader may take over meanwhile. */
-final class SimulatedLeader {
+/**
+ * One term of a leader, which runs the real controllers. Time may pass during the requests for fencing, and another
+ * leader may take over meanwhile.
+ */
+final class SimulatedLeader implements MachineStates {
   final SimulatedMachine machine;
+  final long elected;
   private final FailoverSimulation world;
-  private final ApiClient client;
-  private final Map<String, NodeFencer> fencers = new HashMap<>();
-  private SimulatedObjects cache;
+  private final SimulatedInformers informers;
+  private final List<SimulatedLoop> loops;
+  private Consumer<String> lossListener = _ -> { };
   private long staleUntil;
-  private boolean waiting;
 
   SimulatedLeader(SimulatedMachine machine, FailoverSimulation world) {
     this.machine = machine;
     this.world = world;
-    cache = world.objects.snapshot();
-    client = (ApiClient) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ApiClient.class},
-        (_, method, arguments) -> request(method.getName(), (ObjectType<?>) arguments[0], arguments));
+    elected = world.now();
+    informers = new SimulatedInformers(world.objects);
+    var context = context(() -> { });
+    loops = Stream.of(new FencingController(context(world::delayLeader), machine),
+        new NodeLifecycleController(context), new TaintEvictionController(context),
+        new MachineLossController(context, this), new PodNetworkLossController(context),
+        new NodeShutdownController(context), new RebalanceController(context), new DeploymentController(context),
+        new ReplicaController(ReplicaKind.REPLICA_SET, context))
+        .map(controller -> new SimulatedLoop(controller, informers, world)).toList();
+  }
+
+  /** The simulation waits for a batch of requests, and one thread sends them in order. */
+  private ControllerContext context(Runnable latency) {
+    return new ControllerContext(new SimulatedClient(world, latency), informers, EventRecorder.NONE, world::instant,
+        world.random, () -> Executors.newSingleThreadExecutor(Thread.ofVirtual().factory()));
   }
 
   void holdCache(long until) {
     staleUntil = until;
   }
 
-  void step(String node) {
-    if (waiting || !machine.isActive()) {
-      return;
-    }
+  void step() {
     if (world.now() >= staleUntil) {
-      cache = world.objects.snapshot();
+      informers.advanceTo(world.objects);
     }
-    var fencer = fencers.computeIfAbsent(node,
-        _ -> new NodeFencer(client, EventRecorder.NONE, () -> Instant.EPOCH, machine, _ -> Stream.empty()));
-    waiting = true;
-    var _ = world.attempt(() -> fencer.check(
-        cache.get(Node.TYPE, node), cache.find(Lease.TYPE, node).orElse(Lease.ABSENT), cache.podsOn(node)));
-    waiting = false;
+    if (world.now() % SimulatedMonitor.PROBE_MILLIS == 0) {
+      world.monitorsOf(machine).filter(each -> each.detector().loss().isPresent())
+          .forEach(each -> lossListener.accept(each.target.name));
+    }
+    for (var loop : loops) {
+      if (world.isLeading(this)) {
+        loop.step();
+      }
+    }
   }
 
-  private Object request(String method, ObjectType<?> type, Object[] arguments) {
-    world.delayLeader();
-    world.requireMajority();
-    return switch (method) {
-      case "get" -> world.objects.get(type, ((ObjectKey) arguments[1]).name());
-      case "update" -> arguments[1] instanceof Lease lease ? world.revoke(lease)
-          : world.objects.update(type, (ApiObject) arguments[1]);
-      case "deleteIfThere" -> delete((ObjectKey) arguments[1], (Deletion) arguments[2]);
-      default -> throw new UnsupportedOperationException(method);
-    };
+  private Optional<SimulatedMonitor> monitor(String node) {
+    return world.monitorsOf(machine).filter(each -> each.target.name.equals(node)).findAny();
   }
 
-  private boolean delete(ObjectKey key, Deletion deletion) {
-    return world.objects.delete(Pod.TYPE, key.name(), world.has(PlantedBug.DELETION_IGNORES_VERSION)
-        ? Deletion.usual().ifUid(deletion.uid().orElseThrow()) : deletion);
+  @Override
+  public Optional<LossDetector.Loss> loss(String node) {
+    return monitor(node).flatMap(each -> each.detector().loss());
+  }
+
+  @Override
+  public boolean isSilent(String node) {
+    return monitor(node).filter(each -> each.detector().isSilent()).isPresent();
+  }
+
+  @Override
+  public void heartbeat(String node) {
+    monitor(node).ifPresent(SimulatedMonitor::heartbeat);
+  }
+
+  @Override
+  public void onLoss(Consumer<String> listener) {
+    world.monitorsOf(machine).forEach(SimulatedMonitor::elected);
+    lossListener = listener;
   }
 }

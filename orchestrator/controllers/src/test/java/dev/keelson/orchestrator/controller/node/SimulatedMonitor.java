@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Feeds the real {@link LossDetector} of one server for one machine, and compares its verdict with the facts. */
 final class SimulatedMonitor {
-  private static final long PROBE_MILLIS = 1_000;
+  static final long PROBE_MILLIS = 1_000;
 
   /** A verdict may outlast the machine's return by this much, if the server has stalled. */
   private static final long VERDICT_AGE_MAX_MILLIS = 3_500;
@@ -51,16 +51,20 @@ final class SimulatedMonitor {
     excused = world.now();
   }
 
-  boolean isLost() {
+  LossDetector detector() {
+    return detector;
+  }
+
+  private boolean isLost() {
     return detector.loss().isPresent();
   }
 
   void step() {
     long now = world.now();
-    if (!world.answers(target, server)) {
+    if (!world.network.connects(target, server)) {
       missedByServer = now;
     }
-    if (peers.stream().anyMatch(peer -> peer.isUp() && !world.answers(target, peer))) {
+    if (peers.stream().anyMatch(peer -> peer.isUp() && !world.network.connects(target, peer))) {
       missedByPeer = now;
     }
     if (server.isActive() && now % PROBE_MILLIS == 0) {
@@ -85,19 +89,19 @@ final class SimulatedMonitor {
   }
 
   private boolean hasMeansToDetect() {
-    return server.equals(world.leader()) && server.isActive()
-        && peers.stream().anyMatch(peer -> peer.isActive() && world.answers(peer, server));
+    return server.equals(world.leader()) && world.isLeading(world.term())
+        && peers.stream().anyMatch(peer -> peer.isActive() && world.network.connects(peer, server));
   }
 
   private boolean reachesTarget(SimulatedMachine machine) {
-    return !machine.equals(target) && world.answers(target, machine);
+    return !machine.equals(target) && world.network.connects(target, machine);
   }
 
   private void ask(SimulatedMachine peer, long inquiry, LossDetector asking) {
-    world.send(server, peer, () -> {
+    world.network.send(server, peer, () -> {
       if (peer.isActive()) {
         var result = world.has(PlantedBug.PEERS_CONFIRM_WITHOUT_PROBING) ? Reachability.SILENT : probe(peer);
-        world.send(peer, server, () -> {
+        world.network.send(peer, server, () -> {
           asking.answered(inquiry, peer.name, result);
           if (result == Reachability.ANSWERS) { // it may have been delayed
             peerHasAnswered = true;
@@ -109,6 +113,6 @@ final class SimulatedMonitor {
   }
 
   private Reachability probe(SimulatedMachine from) {
-    return world.answers(target, from) ? Reachability.ANSWERS : Reachability.SILENT;
+    return world.network.connects(target, from) ? Reachability.ANSWERS : Reachability.SILENT;
   }
 }
