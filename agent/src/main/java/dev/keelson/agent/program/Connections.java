@@ -14,7 +14,6 @@ import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.node.readiness.Readiness;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
@@ -75,19 +74,19 @@ final class Connections {
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
         settings.port(), dns.address(), Tools.HERE), services, nodes, ForwardClock.SYSTEM,
         reporter("service proxy")));
-    var peers = parts.add(PeerMonitor.start(podNetwork, nodes, network.ready(), ForwardClock.SYSTEM,
-        ForwardClock.MONOTONIC, new PeerMonitor.Listener(network::checkPath, proxy::avoid)));
+    // Other nodes may have taken over the addresses that the saved state assigns to this one.
+    var balancer = parts.add(BalancerAddresses.start(
+        new BalancerSettings(settings.name(), settings.address(), Tools.HERE), services, nodes, current,
+        ForwardClock.SYSTEM, reporter("load balancer")));
+    parts.add(PeerMonitor.start(podNetwork, nodes, network.ready(), ForwardClock.SYSTEM, ForwardClock.MONOTONIC,
+        new PeerMonitor.Listener(network::checkPath, unreachable -> {
+          proxy.avoid(unreachable.podNetworks());
+          balancer.avoid(unreachable.nodes());
+        })));
     parts.add(selfTest.start(podNetwork, nodes, dns, network.ready()));
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, ForwardClock.SYSTEM,
         () -> metrics.withProcess(proxy.metrics())));
     metrics.add(proxy::metrics);
-    // Other nodes may have taken over the addresses that the saved state assigns to this one.
-    var _ = current.thenRun(Worker.thread("load balancer start", () -> {
-      var balancer = parts.add(BalancerAddresses.start(
-          new BalancerSettings(settings.name(), settings.address(), Tools.HERE), services, nodes, ForwardClock.SYSTEM,
-          reporter("load balancer")));
-      peers.onUnreachableNodes(balancer::avoid);
-    })::start);
     dns.awaitFirstStart(proxy.ready());
     if (connected) { // Pods would start at once, and a machine that was off has no rules.
       policies.ready().join();

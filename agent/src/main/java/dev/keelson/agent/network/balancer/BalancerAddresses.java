@@ -83,15 +83,16 @@ public final class BalancerAddresses implements AutoCloseable {
    * Starts.
    *
    * @param services closed by the caller, as are the nodes
+   * @param current nothing is announced before it completes
    */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
-      InstantSource clock, RuleReporter reporter) {
-    return start(settings, services, nodes, EtherSocket::send, clock, reporter);
+      CompletableFuture<Void> current, InstantSource clock, RuleReporter reporter) {
+    return start(settings, services, nodes, current, EtherSocket::send, clock, reporter);
   }
 
   /** The same, with another sender of Ethernet frames. */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
-      Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
+      CompletableFuture<Void> current, Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
     started.silences.add(services.listen(started::note));
     started.silences.add(nodes.listen((before, after) -> {
@@ -100,7 +101,7 @@ public final class BalancerAddresses implements AutoCloseable {
       }
     }));
     started.rounds.news();
-    started.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
+    started.rounds.begin(CompletableFuture.allOf(current, services.synced(), nodes.synced()));
     return started;
   }
 
@@ -172,9 +173,7 @@ public final class BalancerAddresses implements AutoCloseable {
     var owners = wanted();
     var wanted = owners.keySet();
     refused.retainAll(wanted);
-    if (probe.needsCard() && (anew || card.isEmpty())) {
-      findCard();
-    }
+    var known = probe.needsCard() && (anew || card.isEmpty()) ? findCard() : Optional.<Neighbours>empty();
     if (!anew && held.equals(Optional.of(wanted))) {
       return;
     }
@@ -196,7 +195,9 @@ public final class BalancerAddresses implements AutoCloseable {
             announced.put(each.getKey(), each.getValue());
           }
         }
-        announce(announced, present.containsAll(announced.keySet()));
+        if (!announced.isEmpty()) {
+          announce(announced, present.containsAll(announced.keySet()), known.isPresent() ? known : readCard());
+        }
         if (wanted.isEmpty()) { // so that nothing is left when the load balancer is turned off
           device.delete();
           for (var family : Family.values()) {
@@ -217,11 +218,12 @@ public final class BalancerAddresses implements AutoCloseable {
     return probe.holder(address);
   }
 
-  private void findCard() throws InterruptedException {
+  private Optional<Neighbours> findCard() throws InterruptedException {
     try {
-      var _ = readCard();
+      return readCard();
     } catch (IOException failed) {
       LOG.warn("Failed to find the network interface for probing load balancer IPs: {}", failed.getMessage());
+      return Optional.empty();
     }
   }
 
@@ -276,11 +278,9 @@ public final class BalancerAddresses implements AutoCloseable {
     rounds.news();
   }
 
-  private void announce(Map<String, Service> addresses, boolean repeated) throws IOException, InterruptedException {
-    if (addresses.isEmpty()) {
-      return;
-    }
-    var neighbours = readCard()
+  private void announce(Map<String, Service> addresses, boolean repeated, Optional<Neighbours> found)
+      throws IOException, InterruptedException {
+    var neighbours = found
         .orElseThrow(() -> new IOException("no network interface has the node's address " + settings.nodeAddress()));
     // A node that receives nothing does not learn that another has taken over, and would draw the clients back.
     boolean deaf = repeated && !neighbours.anyResponds();

@@ -8,24 +8,18 @@ import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Time;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.NodeIps;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import dev.keelson.orchestrator.value.Backoff;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the paths to this node's neighbours, and reports on them in its annotations. In a large cluster it also
- * watches some nodes that others report or that are not Ready, but does not report on those: every agent receives
- * every change of a node.
+ * Watches the paths to this node's neighbours. In a large cluster it also watches some nodes that others report or that
+ * are not Ready, but does not report on those: every agent receives every change of a node.
  */
 public final class PeerMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
@@ -54,21 +47,25 @@ public final class PeerMonitor implements AutoCloseable {
   private final TypedInformer<Node> nodes;
   private final Time time;
   private final Listener listener;
-  private final WorkQueue<String> due;
+  private final WorkQueue<Job> due;
   private final Runnable silence;
   private final Thread thread = Worker.thread("peer monitor", this::run);
   private final Map<Target, PeerPath> paths = new ConcurrentHashMap<>();
-  private final Map<Network, ProbeListener> listeners = new HashMap<>();
-  private volatile Set<InetAddress> gateways = Set.of();
-  private Consumer<Set<String>> nodeListener = _ -> { };
+  private final ProbeListeners listeners;
+  private List<Node> neighbours = List.of();
+
+  private enum Job { CHOOSE_PEERS, REPORT }
 
   /**
    * Any thread may call it.
    *
    * @param missed runs when a probe of a Ready node has failed, for which this node's routes may be the cause
-   * @param unreachable gets all pod networks that this node cannot reach; it must not block
+   * @param unreachable gets all that this node cannot reach, after each change; it must not block
    */
-  public record Listener(PathCheck missed, Consumer<Set<Network>> unreachable) {}
+  public record Listener(PathCheck missed, Consumer<UnreachablePeers> unreachable) {}
+
+  /** A node is among them only if its pods respond in no IP family. */
+  public record UnreachablePeers(Set<Network> podNetworks, Set<String> nodes) {}
 
   /** May block. */
   public interface PathCheck {
@@ -83,10 +80,11 @@ public final class PeerMonitor implements AutoCloseable {
     this.nodes = nodes;
     this.time = time;
     this.listener = listener;
+    this.listeners = new ProbeListeners(settings.tools(), time);
     this.due = new WorkQueue<>(clock, BACKOFF);
     this.silence = nodes.listen((before, after) -> {
       if (!before.map(PeerMonitor::inputs).equals(after.map(PeerMonitor::inputs))) {
-        due.add(settings.nodeName());
+        due.add(Job.CHOOSE_PEERS);
       }
     });
   }
@@ -105,64 +103,61 @@ public final class PeerMonitor implements AutoCloseable {
   public static PeerMonitor start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> routed,
       InstantSource clock, Time time, Listener listener) {
     var monitor = new PeerMonitor(settings, nodes, clock, time, listener);
-    monitor.due.add(settings.nodeName());
+    monitor.due.add(Job.CHOOSE_PEERS);
     var _ = routed.thenRun(monitor.thread::start);
     return monitor;
   }
 
   private void run() {
     try {
-      for (var key = due.take(); key.isPresent(); key = due.take()) {
-        if (nodes.lister().get(ObjectKey.of(key.get())).map(this::update).orElse(true)) {
-          due.forget(key.get());
+      for (var job = due.take(); job.isPresent(); job = due.take()) {
+        if (perform(job.get())) {
+          due.forget(job.get());
         } else {
-          due.addAfterFailure(key.get());
+          due.addAfterFailure(job.get());
         }
-        due.done(key.get());
+        due.done(job.get());
       }
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     } finally {
       paths.values().forEach(PeerPath::close);
-      listeners.values().forEach(ProbeListener::close);
+      listeners.close();
     }
   }
 
   /** Returns false if it should be repeated. */
-  private boolean update(Node self) {
+  private boolean perform(Job job) {
+    var self = nodes.lister().get(ObjectKey.of(settings.nodeName()));
+    if (job == Job.REPORT) {
+      return self.map(this::report).orElse(true);
+    }
+    self.ifPresent(this::choosePeers);
+    return true;
+  }
+
+  private void choosePeers(Node self) {
     var all = nodes.lister().all();
     var ranges = PodRanges.of(all, self.name());
     var own = ClusterNetwork.of(self).mode() == ClusterNetwork.Mode.NONE || NodeIps.isBehindNat(self)
         ? List.<Network>of() : ranges.ownedBy(self.name());
-    gateways = all.stream().flatMap(node -> ranges.ownedBy(node.name()).stream()).map(Network::gateway)
-        .collect(Collectors.toSet());
-    boolean listening = listen(own);
-    var neighbours = PeerReports.neighbours(self.name(), all);
-    follow(Stream.concat(neighbours.stream(), suspects(all, neighbours))
+    listeners.want(own, all.stream().flatMap(node -> ranges.ownedBy(node.name()).stream()).toList());
+    neighbours = PeerReports.neighbours(self.name(), all);
+    follow(Stream.concat(neighbours.stream(), suspects(all))
         .flatMap(node -> targets(node, ranges, own)).collect(Collectors.toSet()));
-    return report(self, listening && !own.isEmpty(), neighbours) && listening;
+    due.add(Job.REPORT);
   }
 
-  /** The bridge gets its address from the self-test, or with the first pod. */
-  private boolean listen(List<Network> own) {
-    for (var former : listeners.keySet().stream().filter(network -> !own.contains(network)).toList()) {
-      Optional.ofNullable(listeners.remove(former)).ifPresent(ProbeListener::close);
-    }
-    for (var network : own) {
-      try {
-        if (!listeners.containsKey(network)) {
-          listeners.put(network,
-              ProbeListener.start(network.gateway(), from -> gateways.contains(from), settings.tools(), time));
-        }
-      } catch (IOException failed) {
-        LOG.debug("Failed to listen for probes in {}; will retry: {}", network, failed.toString());
-      }
-    }
-    return listeners.size() == own.size();
+  /** The report says whether this node listens, so both are retried together. */
+  private boolean report(Node self) {
+    boolean isListening = listeners.open();
+    var responding = with(Reachability.ANSWERS).map(Target::node).collect(Collectors.toSet());
+    return new OwnReport(isListening && !listeners.isEmpty(), neighbours, responding, unreachableNodes())
+        .publish(self, settings.client()) && isListening;
   }
 
   /** A single report is no reason, because a node that is cut off names all its healthy neighbours. */
-  private Stream<Node> suspects(List<Node> all, List<Node> neighbours) {
+  private Stream<Node> suspects(List<Node> all) {
     var reports = PeerReports.unreachable(all).values().stream().flatMap(Set::stream)
         .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
     Function<Node, Long> reportsOn = node -> reports.getOrDefault(node.name(), 0L);
@@ -220,23 +215,16 @@ public final class PeerMonitor implements AutoCloseable {
         LOG.info("The pods of node {} ({}) are no longer unreachable", target.node(), target.network());
       }
       notifyListener();
-      due.add(settings.nodeName());
+      due.add(Job.REPORT);
     }
-  }
-
-  /** Sets what gets the names of all unreachable nodes, now and after each change. It must not block. */
-  public synchronized void onUnreachableNodes(Consumer<Set<String>> consumer) {
-    nodeListener = consumer;
-    notifyListener();
   }
 
   /** Under a lock, so that an older result cannot overtake a newer one. */
   private synchronized void notifyListener() {
-    listener.unreachable().accept(with(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()));
-    nodeListener.accept(unreachableNodes());
+    listener.unreachable().accept(new UnreachablePeers(
+        with(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()), unreachableNodes()));
   }
 
-  /** A node whose pods respond in one IP family still serves. */
   private Set<String> unreachableNodes() {
     var names = with(Reachability.SILENT).map(Target::node).collect(Collectors.toCollection(HashSet::new));
     paths.forEach((target, path) -> {
@@ -249,35 +237,6 @@ public final class PeerMonitor implements AutoCloseable {
 
   private Stream<Target> with(Reachability verdict) {
     return paths.entrySet().stream().filter(each -> each.getValue().verdict() == verdict).map(Map.Entry::getKey);
-  }
-
-  /** Returns whether the API has the report. A name stays in it until its node responds, also across a restart. */
-  private boolean report(Node self, boolean takesPart, List<Node> neighbours) {
-    var silent = new HashSet<>(List.of(self.annotation(PeerReports.UNREACHABLE).split(",", -1)));
-    with(Reachability.ANSWERS).map(Target::node).forEach(silent::remove);
-    silent.addAll(unreachableNodes());
-    var names = neighbours.stream().filter(node -> takesPart && isReady(node)).map(Node::name).filter(silent::contains)
-        .sorted().collect(Collectors.joining(","));
-    var wanted = Map.of(PeerReports.UNREACHABLE, names, PeerReports.LISTENING, takesPart ? PeerReports.mark(self) : "");
-    if (wanted.entrySet().stream().allMatch(each -> self.annotation(each.getKey()).equals(each.getValue()))) {
-      return true;
-    }
-    var body = Node.empty();
-    var annotations = body.editMetadata().editAnnotations();
-    wanted.forEach((name, value) -> {
-      if (value.isEmpty()) {
-        annotations.putNull(name);
-      } else {
-        annotations.put(name, value);
-      }
-    });
-    try {
-      settings.client().patch(Node.TYPE, ObjectKey.of(self), Patch.merge(body));
-      return true;
-    } catch (Refusal | Unreachable failed) {
-      LOG.debug("Failed to report on the pod network; will retry: {}", failed.getMessage());
-      return false;
-    }
   }
 
   @Override

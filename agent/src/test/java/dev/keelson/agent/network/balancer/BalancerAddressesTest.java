@@ -3,6 +3,7 @@ package dev.keelson.agent.network.balancer;
 import static dev.keelson.agent.linux.tool.Answerer.ask;
 import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
 import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,7 +132,7 @@ class BalancerAddressesTest {
     start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", network.machine(1).tools()),
         start(ServiceBook.start(api, new Random(1))),
         start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
-        (device, _) -> announced.complete(device), () -> Instant.EPOCH, reports.reporter()));
+        completedFuture(null), (device, _) -> announced.complete(device), () -> Instant.EPOCH, reports.reporter()));
     assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
     announced.get();
     assertEquals(Set.of("fd99::200"), new Device(network.machine(1).tools()).present());
@@ -150,7 +151,7 @@ class BalancerAddressesTest {
     start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", tools),
         start(ServiceBook.start(api, new Random(1))),
         start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
-        (_, _) -> { }, () -> Instant.EPOCH, reports.reporter()));
+        completedFuture(null), (_, _) -> { }, () -> Instant.EPOCH, reports.reporter()));
     var event = reports.nextEvent();
     assertTrue(event.startsWith("Warning FailedToAnnounce Service default/web: ") && event.contains("sysctl"), event);
   }
@@ -181,7 +182,7 @@ class BalancerAddressesTest {
           nodes, () -> Instant.EPOCH,
             new SampleReporter().reporter())).ready().get();
       var settings = new BalancerSettings("m" + i, "10.99.0." + i, machine.tools());
-      announcers.add(start(BalancerAddresses.start(settings, services, nodes,
+      announcers.add(start(BalancerAddresses.start(settings, services, nodes, completedFuture(null),
           (device, frame) -> machine.inside(() -> {
             EtherSocket.send(device, frame);
             return frame;

@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.balancer;
 
 import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.linux.tool.TestNetwork;
@@ -59,7 +60,7 @@ class SuccessionTest {
       var tools = network.machine(i).tools();
       tools.run("ip", "route", "replace", "default", "via", "10.99.0.4");
       agents.put(i, keep(BalancerAddresses.start(new BalancerSettings("" + i, "10.99.0." + i, tools), services, nodes,
-          (_, _) -> announcers.add(i), () -> now, new SampleReporter().reporter())));
+          completedFuture(null), (_, _) -> announcers.add(i), () -> now, new SampleReporter().reporter())));
     }
     var line = Shares.line(ADDRESS, Service.create(), List.of(), Set.of("1", "2", "3"));
     owner = Integer.parseInt(line.get(0));

@@ -65,7 +65,7 @@ class PeerMonitorTest {
       {clusterIP: '10.96.1.1', clusterIPs: ['10.96.1.1', 'fd00:96::1'], ports: [{port: 80}]}""";
   private static final String[] POD_TRAFFIC = {"udp dport 8472", "ip saddr 10.244.0.0/16", "ip6 saddr fd00::/32"};
 
-  /** Of two equal endpoints, one stays unused once in 2^39 runs. */
+  /** With this many, one of two equal endpoints stays unused once in 2^39 runs. */
   private static final int REQUESTS = 40;
 
   private final MemoryApi api = new MemoryApi();
@@ -210,7 +210,8 @@ class PeerMonitorTest {
       CompletableFuture.allOf(routes.ready(), proxy.ready()).get();
       var last = new AtomicReference<Set<Network>>(Set.of());
       monitors.add(start(PeerMonitor.start(settings, informer, routes.ready(), InstantSource.system(),
-          SystemTime.CLOCK, new PeerMonitor.Listener(routes::checkPath, unreachable -> {
+          SystemTime.CLOCK, new PeerMonitor.Listener(routes::checkPath, peers -> {
+            var unreachable = peers.podNetworks();
             if (name.equals("m1") && !unreachable.equals(last.getAndSet(unreachable))) {
               changes.add(unreachable.stream().map(Network::toString).collect(Collectors.toSet()));
             }
