@@ -28,14 +28,14 @@ final class Arguments {
     return left.remove(flag);
   }
 
-  /** Of {@code --name=value}. */
+  /** Takes {@code --name=value}, and returns the value. */
   Optional<String> value(String name) {
     var found = left.stream().filter(word -> word.startsWith(name + "=")).findFirst();
     found.ifPresent(left::remove);
     return found.map(word -> word.substring(name.length() + 1));
   }
 
-  /** Of a flag that may be repeated. */
+  /** Takes all occurrences of a flag that may be repeated. */
   List<String> values(String name) {
     var all = new ArrayList<String>();
     for (var found = value(name); found.isPresent(); found = value(name)) {

@@ -19,6 +19,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -45,7 +46,7 @@ final class Services {
   }
 
   private List<PortPlan> plan(int service, ObjectNode slice) {
-    return Planner.plan(Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), PLACE);
+    return Planner.plan(Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), PLACE, Set.of());
   }
 
   static String clusterIp(int service) {

@@ -3,13 +3,14 @@ package dev.keelson.agent.network.proxy;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.orchestrator.value.IpSyntax;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -17,19 +18,15 @@ import java.util.stream.Collectors;
  * they are connections.
  */
 final class LeftFlows {
-  /** As {@code conntrack -L} prints one: the way of the first datagram, and that of the answer. */
-  private static final Pattern FLOW = Pattern.compile("udp .*?src=\\S+ dst=(\\S+) sport=\\d+ dport=(\\d+)"
-      + ".*?src=(\\S+) dst=\\S+ sport=(\\d+) dport=\\d+.*");
-
   /** Who answers for each address and port, and for each port of the node. */
-  private final Map<String, Set<String>> portsByAddress = new HashMap<>();
-  private final Map<String, Set<String>> nodePorts = new HashMap<>();
+  private final Map<InetSocketAddress, Set<InetSocketAddress>> portsByAddress = new HashMap<>();
+  private final Map<Integer, Set<InetSocketAddress>> nodePorts = new HashMap<>();
 
   /** The node's own addresses. */
-  private final Set<String> own;
+  private final Set<InetAddress> own;
 
   private LeftFlows(Collection<PortPlan> plans, Set<String> own) {
-    this.own = own;
+    this.own = own.stream().flatMap(address -> IpSyntax.parse(address).stream()).collect(Collectors.toSet());
     plans.stream().filter(StaleFlows::isDatagrams).forEach(this::add);
   }
 
@@ -40,40 +37,41 @@ final class LeftFlows {
    */
   static Set<List<String>> between(String listing, Collection<PortPlan> plans, Set<String> own) {
     var flows = new LeftFlows(plans, own);
-    return listing.lines().map(FLOW::matcher)
-        .filter(flow -> flow.matches()
-            && flows.isStale(flow.group(1), flow.group(2), place(flow.group(3), flow.group(4))))
-        .map(flow -> List.of("-D", "-f", Family.of(flow.group(1)) == Family.IPV4 ? "ipv4" : "ipv6", "-p", "udp",
-            "--orig-port-dst", flow.group(2), "--orig-dst", flow.group(1),
-            "--reply-port-src", flow.group(4), "--reply-src", flow.group(3)))
-        .collect(Collectors.toSet());
+    return TrackedConnection.parse(listing).filter(flows::isStale).map(LeftFlows::deletion).collect(Collectors.toSet());
+  }
+
+  private static List<String> deletion(TrackedConnection flow) {
+    var service = flow.service();
+    var endpoint = flow.endpoint();
+    return List.of("-D", "-f", Family.of(service.getAddress()) == Family.IPV4 ? "ipv4" : "ipv6", "-p", "udp",
+        "--orig-port-dst", Integer.toString(service.getPort()), "--orig-dst", IpSyntax.text(service.getAddress()),
+        "--reply-port-src", Integer.toString(endpoint.getPort()), "--reply-src", IpSyntax.text(endpoint.getAddress()));
   }
 
   private void add(PortPlan plan) {
-    var answering = plan.answering().stream()
-        .map(endpoint -> place(endpoint.address(), Integer.toString(endpoint.port()))).collect(Collectors.toSet());
+    var answering = plan.answering().stream().map(endpoint -> place(endpoint.address(), endpoint.port()))
+        .collect(Collectors.toSet());
     var addresses = plan.addresses();
     for (var each : List.of(addresses.cluster(), addresses.external(), addresses.balancer())) {
-      each.forEach(address -> portsByAddress.put(place(address, Integer.toString(addresses.port())), answering));
+      each.forEach(address -> portsByAddress.put(place(address, addresses.port()), answering));
     }
     if (addresses.nodePort() != 0) {
-      nodePorts.computeIfAbsent(Integer.toString(addresses.nodePort()), _ -> new TreeSet<>()).addAll(answering);
+      nodePorts.computeIfAbsent(addresses.nodePort(), _ -> new HashSet<>()).addAll(answering);
     }
   }
 
-  private static String place(String address, String port) {
-    return IpSyntax.parse(address).map(IpSyntax::text).orElse(address) + " " + port;
+  private static InetSocketAddress place(String address, int port) {
+    return new InetSocketAddress(InetAddress.ofLiteral(address), port);
   }
 
-  private boolean isStale(String address, String port, String answers) {
-    var asked = place(address, port);
-    boolean led = !asked.equals(answers);
-    boolean ofService = portsByAddress.containsKey(asked);
-    if (!ofService && !(nodePorts.containsKey(port) && (led || own.contains(address)))) {
-      return false; // not to a service
+  private boolean isStale(TrackedConnection flow) {
+    var asked = flow.service();
+    boolean led = !asked.equals(flow.endpoint());
+    var answering = portsByAddress.get(asked);
+    if (answering == null && (led || own.contains(asked.getAddress()))) {
+      answering = nodePorts.get(asked.getPort());
     }
-    var answering = ofService ? portsByAddress.getOrDefault(asked, Set.of()) : nodePorts.getOrDefault(port, Set.of());
-    // Who was led nowhere stays there while there is nobody.
-    return !answering.contains(answers) && (led || !answering.isEmpty());
+    // A flow that was led nowhere stays there while the service has no endpoint.
+    return answering != null && !answering.contains(flow.endpoint()) && (led || !answering.isEmpty());
   }
 }

@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A TCP connection to a service, as connection tracking has it.
+ * A TCP connection or a flow of datagrams to a service, as connection tracking has it.
  *
  * @param service the address that the client has connected to
  * @param endpoint where its packets are sent
  */
 record TrackedConnection(
     boolean established, InetSocketAddress client, InetSocketAddress service, InetSocketAddress endpoint) {
-  private static final Pattern LINE = Pattern.compile("tcp .*?([A-Z_]+) src=(\\S+) dst=(\\S+) sport=(\\d+) dport=(\\d+)"
-      + ".*?src=(\\S+) dst=\\S+ sport=(\\d+) dport=\\d+.*");
+  private static final Pattern LINE = Pattern.compile("(?:tcp|udp) [^=]*?(ESTABLISHED )?"
+      + "src=(\\S+) dst=(\\S+) sport=(\\d+) dport=(\\d+).*?src=(\\S+) dst=\\S+ sport=(\\d+) dport=\\d+.*");
   private static final byte TCP = 6;
   private static final byte HOPS = 64;
   private static final int IPV4_HEADER_BYTES = 20;
@@ -27,10 +27,10 @@ record TrackedConnection(
   private static final short LENGTH_AND_FLAGS = 0x5012;
   private static final int CHECKSUM_OFFSET = 16;
 
-  /** From the output of {@code conntrack -L} or {@code -D}. */
+  /** Reads the output of {@code conntrack -L} or {@code -D}. */
   static Stream<TrackedConnection> parse(String listing) {
     return listing.lines().map(LINE::matcher).filter(Matcher::matches).map(line -> new TrackedConnection(
-        line.group(1).equals("ESTABLISHED"), address(line.group(2), line.group(4)),
+        line.group(1) != null, address(line.group(2), line.group(4)),
         address(line.group(3), line.group(5)), address(line.group(6), line.group(7))));
   }
 

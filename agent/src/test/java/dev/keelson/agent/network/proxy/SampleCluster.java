@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Services and their slices as a test writes them: in JSON with names that need no quotes. */
 public final class SampleCluster {
@@ -107,6 +108,7 @@ public final class SampleCluster {
     return services.stream()
         .flatMap(service -> Planner.plan(Service.of(service), EndpointSlice.TYPE.views(slices.stream()
         .filter(slice -> slice.path("metadata").path("labels").path("kubernetes.io/service-name").asText()
-            .equals(service.path("metadata").path("name").asText())).toList()), nodeLocation).stream()).toList();
+            .equals(service.path("metadata").path("name").asText())).toList()), nodeLocation, Set.of()).stream())
+        .toList();
   }
 }

@@ -42,11 +42,6 @@ public final class Planner {
 
   private Planner() {}
 
-  /** The plans of a node that reaches all pods. */
-  public static List<PortPlan> plan(Service service, Collection<EndpointSlice> slices, NodeLocation nodeLocation) {
-    return plan(service, slices, nodeLocation, Set.of());
-  }
-
   /**
    * One plan for each port and family of addresses; none for what has no address of its own.
    *
