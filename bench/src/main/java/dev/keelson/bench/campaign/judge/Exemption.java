@@ -5,6 +5,7 @@ import dev.keelson.bench.campaign.record.App;
 import dev.keelson.bench.campaign.record.Records.Holders;
 import dev.keelson.bench.campaign.record.Records.Request;
 import dev.keelson.bench.campaign.record.Stream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,23 +21,37 @@ public enum Exemption {
   /** A machine that reaches only outside clients cannot tell that from the death of the others. */
   SPLIT,
   /** The new holder of an address does not know the connections of the old one, and resets them. */
-  MOVE;
+  MOVE,
+  /** Only the API tells nodes of pods that have started or stopped. */
+  NO_API,
+  /** A UDP flow stays with a terminating pod, as a connection does, and moves only when the pod's end is reported. */
+  FLOW;
 
   private static final long HUNG_ENDPOINT = 55_000;
   private static final long HUNG_STATELESS = 350_000;
   /** If the scheduler has chosen the hung node, that must be fenced too. */
   private static final long SECOND_FENCING = 35_000;
+  /** A replica leaves the census at its SIGTERM, but serves for this much longer. */
+  private static final long LAME_DUCK = 2_000;
   private static final long NEAR_MOVE = 2_000;
   private static final Map<String, App> BALANCED = Map.of("10.0.0.200", App.SPREAD, "10.0.0.201", App.SINGLE);
 
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** For a request that has failed without an excuse. */
-  static Optional<Exemption> of(Request request, History history, List<Holders> holders) {
-    return wentToHungPod(request, history) ? Optional.of(HANG)
-        : Optional.of(MOVE).filter(_ -> wasResetByMove(request, holders));
+  static Optional<Exemption> of(Request request, long grace, History history, Views views, List<Holders> holders) {
+    var stream = request.stream();
+    long from = request.time() - grace;
+    long to = request.time() + RequestRule.TIMEOUT;
+    return stream.app().flatMap(app -> Arrays.stream(values()).filter(exemption -> switch (exemption) {
+      case HANG -> wentToHungPod(request, history);
+      case SPLIT -> false;
+      case MOVE -> wasResetByMove(request, holders);
+      case NO_API -> views.wereOutdated(stream.client(), app, from, to);
+      case FLOW -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to);
+    }).findFirst());
   }
 
   private static boolean wasResetByMove(Request request, List<Holders> all) {
@@ -54,13 +69,15 @@ public enum Exemption {
         .anyMatch(fault -> request.stream().app().filter(app -> moment.hosts(fault.machine(), app)).isPresent()));
   }
 
-  /** For a shortage of replicas that has lasted longer than its limit. */
+  /** For a shortage of replicas that has lasted longer than its limit. That applies again when the hang has ended. */
   static Optional<Exemption> of(List<Moment> shortage, App app, long limit) {
-    long duration = shortage.getLast().time() - shortage.getFirst().time();
-    boolean applies = shortage.stream().anyMatch(moment -> moment.nodes().stream()
-        .anyMatch(node -> moment.has(node, Kind.HANG) && !(app == App.FENCED && moment.hosts(node, app))));
-    return Optional.of(HANG)
-        .filter(_ -> applies && duration <= (app == App.FENCED ? limit + SECOND_FENCING : HUNG_STATELESS));
+    long begin = shortage.getFirst().time();
+    long end = shortage.getLast().time();
+    var hung = shortage.stream().filter(moment -> moment.nodes().stream()
+        .anyMatch(node -> moment.has(node, Kind.HANG) && !(app == App.FENCED && moment.hosts(node, app)))).toList();
+    return Optional.of(HANG).filter(_ -> !hung.isEmpty() && hung.getFirst().time() - begin <= limit
+        && end - hung.getLast().time() <= limit
+        && end - begin <= (app == App.FENCED ? limit + SECOND_FENCING : HUNG_STATELESS));
   }
 
   /** Whether one holder reaches no other node, and each has an endpoint on its side. */

@@ -1,7 +1,9 @@
 package dev.keelson.bench.campaign.judge;
 
+import dev.keelson.bench.campaign.record.App;
 import dev.keelson.bench.campaign.record.Records;
 import java.util.Collection;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -26,6 +28,13 @@ final class History {
     var first = moments.floorKey(from);
     var last = moments.ceilingKey(to);
     return moments.subMap(first == null ? from : first, true, last == null ? to : last, true).values();
+  }
+
+  /** Whether a replica that ran at some point of this time has stopped by its end. */
+  boolean hasStopped(App app, long from, long to) {
+    var period = List.copyOf(between(from, to));
+    return period.stream().flatMap(moment -> moment.census().replicas().stream())
+        .anyMatch(replica -> replica.app() == app && !period.getLast().census().replicas().contains(replica));
   }
 
   boolean contains(long time) {

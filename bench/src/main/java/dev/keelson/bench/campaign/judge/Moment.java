@@ -12,6 +12,9 @@ import java.util.List;
 
 /** What was possible at one time, given the faults in effect and the processes that ran. */
 record Moment(List<Integer> nodes, Census census, List<Span> faults) {
+  /** Servers count as a majority once they listen for each other, but elect a leader and open their API later. */
+  static final long SERVER_START = 15_000;
+
   /** One for each census. A fault that is shorter than their distance counts for the next one. */
   static List<Moment> allOf(Records records) {
     var nodes = Records.nodes(records.witness());
@@ -78,7 +81,7 @@ record Moment(List<Integer> nodes, Census census, List<Span> faults) {
   }
 
   /** Requests need both directions, so a one-way partition cuts as much as a full one. */
-  private boolean connects(int one, int other, boolean forPods) {
+  boolean connects(int one, int other, boolean forPods) {
     return runs(one) && runs(other) && (one == other || faults.stream().noneMatch(
         fault -> (forPods || !fault.kind().affectsOnlyPodTraffic()) && cuts(fault, one, other)));
   }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /** While a client can reach a healthy replica, its requests fail only shortly after a fault begins or ends. */
 final class RequestRule {
   /** A request that was in flight when a fault began fails this much later. */
-  private static final long TIMEOUT = 1_000;
+  static final long TIMEOUT = 1_000;
   /** A hanging connection gets its reset in response to a retransmission, and TCP sends none between 3.5 and 6.5 s. */
   private static final long RETRANSMISSION = 2_000;
   /** A client that has recorded nothing for this long was not running. */
@@ -42,10 +42,11 @@ final class RequestRule {
 
   List<Violation> check() {
     var found = new ArrayList<Violation>();
+    var views = new Views(history);
     for (var stream : Stream.all(Records.nodes(records.witness()))) {
       var requests = records.requests().stream().filter(request -> request.stream().equals(stream)).toList();
       unexcused(stream, requests).stream()
-          .collect(groupingBy(request -> Exemption.of(request, history, records.holders())))
+          .collect(groupingBy(request -> Exemption.of(request, grace(stream), history, views, records.holders())))
           .forEach((exemption, failures) -> Runs.of(failures, Request::time, GAP)
               .forEach(run -> found.add(describe(run, requests, exemption))));
     }
@@ -62,14 +63,17 @@ final class RequestRule {
         "%s: %d of %d failed%s (%s)".formatted(last.stream(), failures.size(), sent, until, last.detail()), exemption);
   }
 
+  private long grace(Stream stream) {
+    return limits.requests() + (stream.isKept() ? RETRANSMISSION : 0);
+  }
+
   private List<Request> unexcused(Stream stream, List<Request> requests) {
-    long grace = limits.requests() + (stream.isKept() ? RETRANSMISSION : 0);
     var found = new ArrayList<Request>();
     for (var life : Runs.of(requests, Request::time, SILENCE)) {
       int inARow = 0;
       for (var request : life) {
         inARow = request.ok() ? 0 : inARow + 1;
-        long from = request.time() - grace;
+        long from = request.time() - grace(stream);
         long to = request.time() + TIMEOUT;
         if (!request.ok() && history.contains(request.time()) && life.getFirst().time() < from
             && changes.subSet(from, true, to, true).isEmpty() && couldBeServed(stream, from, to)
@@ -84,9 +88,7 @@ final class RequestRule {
 
   /** A pod that stops, as in a rollout, closes its connections. Their clients notice that with one request. */
   private boolean hasReplicaStopped(Stream stream, long from, long to) {
-    var moments = List.copyOf(history.between(from, to));
-    return moments.stream().flatMap(moment -> moment.census().replicas().stream()).anyMatch(replica ->
-        stream.app().equals(Optional.of(replica.app())) && !moments.getLast().census().replicas().contains(replica));
+    return stream.app().filter(app -> history.hasStopped(app, from, to)).isPresent();
   }
 
   private boolean isLossy(Stream stream, long from, long to) {

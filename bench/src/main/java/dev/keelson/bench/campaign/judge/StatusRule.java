@@ -18,8 +18,6 @@ public final class StatusRule {
   private static final Set<Kind> MAY_GO_UNREPORTED = Set.of(Kind.LOSS, Kind.FLAP, Kind.FIREWALL, Kind.DISK_DAMAGE);
   /** With less time than this beyond the limit, the command may not have run. */
   private static final long ROOM = 25_000;
-  /** Servers count as a majority once they listen for each other, but elect a leader and open their API later. */
-  private static final long SERVER_START = 15_000;
 
   private StatusRule() {}
 
@@ -51,7 +49,7 @@ public final class StatusRule {
     var name = Pattern.compile("\\b(m|10\\.0\\.0\\.)[" + fault.machine() + (fault.peer() > 0 ? fault.peer() : "")
         + "]\\b");
     return !status.isHealthy() && (name.matcher(status.problems()).find()
-        || history.between(status.begin() - SERVER_START, status.end()).stream()
+        || history.between(status.begin() - Moment.SERVER_START, status.end()).stream()
             .anyMatch(moment -> !moment.hasQuorum(status.machine())));
   }
 }

@@ -2,7 +2,7 @@
  * The rules of the fault campaign, as a pure function from records to violations. Enter at {@link
  * dev.keelson.bench.campaign.judge.Judge}.
  *
- * <p>Must not know: what the cluster believes. Who could reach whom follows from the injected faults alone.
+ * <p>Must not know: what the cluster believes. Which paths worked follows from the injected faults alone.
  */
 @NullMarked
 package dev.keelson.bench.campaign.judge;

@@ -33,6 +33,11 @@ public record Stream(int client, String name) {
     return name.endsWith("-kept");
   }
 
+  /** Whether the client sends all requests in one UDP flow. */
+  public boolean isDatagrams() {
+    return name.endsWith("-udp");
+  }
+
   @Override
   public String toString() {
     return (client == OUTSIDE ? "outside" : "m" + client) + " to " + name;

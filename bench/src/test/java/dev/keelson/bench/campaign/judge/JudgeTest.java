@@ -23,6 +23,7 @@ import dev.keelson.bench.campaign.record.Records.Append;
 import dev.keelson.bench.campaign.record.Records.Holders;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,6 +147,53 @@ final class JudgeTest {
     assertTrue(scene().fault(Kind.HANG, 2, 10, 90).breaks(REPLACEMENT));
     assertFalse(scene().fault(Kind.HANG, 3, 10, 90).moves(FENCED, 10, 1, 105).breaks(REPLACEMENT));
     assertTrue(scene().fault(Kind.HANG, 3, 10, 90).moves(FENCED, 10, 1, 106).breaks(REPLACEMENT));
+  }
+
+  @Test
+  void a_hang_explains_no_shortage_before_or_after_it() {
+    assertFalse(scene().fault(Kind.HANG, 3, 10, 30).moves(SINGLE, 10, 2, 59).breaks(REPLACEMENT));
+    assertTrue(scene().fault(Kind.HANG, 3, 10, 30).moves(SINGLE, 10, 2, 62).breaks(REPLACEMENT));
+    assertTrue(scene().fault(Kind.HANG, 3, 45, 50).moves(SINGLE, 10, 2, 52).breaks(REPLACEMENT));
+  }
+
+  /** The majority is back after 30 s, the API 15 s later, and then requests have their usual 5 s. */
+  @ParameterizedTest
+  @CsvSource({"2, single, 49, false", "2, single, 51, true", "0, spread, 49, false", "0, spread, 51, true",
+      "1, single, 40, true", "2, spread, 40, true", "2, dns, 40, true"})
+  void after_a_power_cut_of_all_nodes_know_only_their_own_pods(int client, String name, int until, boolean breaks) {
+    var scene = scene().fault(Kind.POWER, 1, 10, 30).fault(Kind.POWER, 2, 10, 30).fault(Kind.POWER, 3, 10, 30)
+        .serverDown(1, 10, 30).serverDown(2, 10, 30).serverDown(3, 10, 30).fails(client, name, 10, until);
+    assertEquals(breaks, scene.breaks(REQUESTS));
+    assertEquals(!breaks, scene.isExemptFrom(REQUESTS));
+  }
+
+  @Test
+  void a_node_that_boots_beside_a_majority_knows_all_pods() {
+    assertTrue(scene().fault(Kind.POWER, 2, 10, 30).fails(2, "single", 30, 36).breaks(REQUESTS));
+  }
+
+  @Test
+  void without_a_majority_no_node_learns_that_a_pod_has_stopped() {
+    Function<Integer, Scene> stopped = until -> scene().fault(Kind.DISK_FREEZE, 2, 10, 40)
+        .fault(Kind.DISK_FULL, 3, 10, 40).moves(SPREAD, 20, 1, 42).fails(1, "spread", 20, until);
+    assertTrue(stopped.apply(44).isExemptFrom(REQUESTS));
+    assertTrue(stopped.apply(47).breaks(REQUESTS));
+    assertTrue(stopped.apply(44).fails(1, "spread", 17, 17).breaks(REQUESTS), "before it has stopped");
+    assertTrue(scene().fault(Kind.DISK_FULL, 3, 10, 40).moves(SPREAD, 20, 1, 42).fails(1, "spread", 20, 21)
+        .breaks(REQUESTS), "with a majority");
+  }
+
+  @Test
+  void a_dead_machine_is_avoided_without_a_majority() {
+    assertTrue(scene().fault(Kind.DISK_FREEZE, 2, 10, 40).fault(Kind.POWER, 3, 10, 40).moves(SPREAD, 10, 1, 42)
+        .fails(1, "spread", 10, 20).breaks(REQUESTS));
+  }
+
+  @Test
+  void a_udp_flow_stays_with_a_pod_that_stops() {
+    assertTrue(scene().moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 22, 26).isExemptFrom(REQUESTS));
+    assertTrue(scene().moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 22, 28).breaks(REQUESTS));
+    assertTrue(scene().fails(1, "spread-udp", 22, 22).breaks(REQUESTS));
   }
 
   @Test

@@ -1,0 +1,74 @@
+package dev.keelson.bench.campaign.judge;
+
+import static dev.keelson.bench.campaign.record.Stream.OUTSIDE;
+
+import dev.keelson.bench.campaign.plan.Kind;
+import dev.keelson.bench.campaign.record.App;
+import dev.keelson.bench.campaign.record.Records.Replica;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The endpoints that each node would know if the API passed on every change at once, whenever a majority is connected.
+ * A node that is wrong even then cannot be blamed for its requests.
+ */
+final class Views {
+  /** @param offline whether the node has booted and not reached the API since, so that it knows only its own pods */
+  private record View(Set<Replica> replicas, boolean offline) {}
+
+  private final History history;
+  private final Map<Long, Map<Integer, View>> byTime = new HashMap<>();
+
+  Views(History history) {
+    this.history = history;
+    var published = new HashSet<Replica>();
+    var views = new HashMap<Integer, View>();
+    long apiFrom = Long.MIN_VALUE;
+    for (var moment : history.between(Long.MIN_VALUE, Long.MAX_VALUE)) {
+      if (moment.census().servers().size() < 2) {
+        apiFrom = moment.time() + Moment.SERVER_START;
+      }
+      var online = moment.time() < apiFrom ? List.<Integer>of()
+          : moment.nodes().stream().filter(moment::hasQuorum).toList();
+      published.removeIf(replica -> online.contains(replica.machine()));
+      moment.census().replicas().stream().filter(replica -> online.contains(replica.machine())).forEach(published::add);
+      online.forEach(node -> views.put(node, new View(Set.copyOf(published), false)));
+      moment.nodes().stream().filter(node -> moment.has(node, Kind.POWER))
+          .forEach(node -> views.put(node, new View(Set.of(), true)));
+      byTime.put(moment.time(), Map.copyOf(views));
+    }
+  }
+
+  /** Whether the client had to do without news that its requests needed, at some point of this time. */
+  boolean wereOutdated(int client, App app, long from, long to) {
+    return history.between(from, to).stream().anyMatch(moment -> client != OUTSIDE ? misleads(moment, client, app)
+        : moment.nodes().stream().anyMatch(node -> moment.connects(OUTSIDE, node, false)
+            && (view(moment, node).offline ? isEachOffline(moment) : misleads(moment, node, app))));
+  }
+
+  /** Then no node announces a load balancer's address. */
+  private boolean isEachOffline(Moment moment) {
+    return moment.nodes().stream().filter(node -> moment.connects(OUTSIDE, node, false))
+        .allMatch(node -> view(moment, node).offline);
+  }
+
+  /** Whether the node uses a pod that has stopped on a machine that responds, or knows none that it could reach. */
+  private boolean misleads(Moment moment, int node, App app) {
+    var view = view(moment, node);
+    var running = moment.census().replicas();
+    if (view.offline) {
+      return !moment.hosts(node, app);
+    }
+    var used = view.replicas.stream()
+        .filter(replica -> replica.app() == app && moment.connects(node, replica.machine(), true)).toList();
+    return !running.containsAll(used) || (used.isEmpty()
+        && running.stream().anyMatch(replica -> replica.app() == app && moment.reaches(node, replica)));
+  }
+
+  private View view(Moment moment, int node) {
+    return byTime.getOrDefault(moment.time(), Map.of()).getOrDefault(node, new View(Set.of(), true));
+  }
+}
