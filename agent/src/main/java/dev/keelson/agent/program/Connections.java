@@ -5,6 +5,7 @@ import dev.keelson.agent.network.balancer.BalancerAddresses;
 import dev.keelson.agent.network.balancer.BalancerSettings;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.network.peer.PeerMonitor;
+import dev.keelson.agent.network.peer.PeerMonitor.UnreachablePeers;
 import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.policy.NetworkPolicies;
@@ -24,7 +25,9 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Everything that connects pods: network, services, policies and DNS of a node. */
@@ -79,10 +82,7 @@ final class Connections {
         new BalancerSettings(settings.name(), settings.address(), Tools.HERE), services, nodes, current,
         ForwardClock.SYSTEM, reporter("load balancer")));
     parts.add(PeerMonitor.start(podNetwork, nodes, network.ready(), ForwardClock.SYSTEM, ForwardClock.MONOTONIC,
-        new PeerMonitor.Listener(network::checkPath, unreachable -> {
-          proxy.avoid(unreachable.podNetworks());
-          balancer.avoid(unreachable.nodes());
-        })));
+        new PeerMonitor.Listener(network::checkPath, avoidance(proxy, balancer))));
     parts.add(selfTest.start(podNetwork, nodes, dns, network.ready()));
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, ForwardClock.SYSTEM,
         () -> metrics.withProcess(proxy.metrics())));
@@ -96,6 +96,18 @@ final class Connections {
     return (before, after) -> {
       network.podChanged(before, after);
       after.filter(_ -> before.isEmpty()).ifPresent(proxy::checkHostPorts);
+    };
+  }
+
+  private Consumer<UnreachablePeers> avoidance(ServiceProxy proxy, BalancerAddresses balancer) {
+    var before = new AtomicReference<Set<String>>(Set.of());
+    return now -> {
+      proxy.avoid(now.podNetworks());
+      balancer.avoid(now.nodes());
+      if (!now.nodes().containsAll(before.getAndSet(now.nodes()))) {
+        // After a partition, TCP may wait for many seconds before it retransmits, and the watches with it.
+        settings.cluster().servers().learned().suspect(_ -> true);
+      }
     };
   }
 

@@ -168,6 +168,29 @@ class ServerRingTest {
   }
 
   @Test
+  void a_ring_that_only_watches_follows_one_that_has_left_their_server() throws Exception {
+    var learned = new LearnedServers();
+    try (var api = LiveApi.start(directory); var wire = new Wire(api.address().getPort());
+        var spare = new HttpsTransport(configOf(api), "tester")) {
+      var configs = List.of(Kubeconfig.read(kubeconfig(api, "wired", wire.port())), configOf(api));
+      awaitReadiness(spare, true);
+      try (var watching = ServerRing.start(configs, learned, "tester", Duration.ofDays(1));
+          var asking = ServerRing.start(configs, learned, "tester", Duration.ofSeconds(2))) {
+        var client = new RestClient(watching);
+        var version = client.list(ResourceTypes.NAMESPACES, Selection.ALL).resourceVersion();
+        try (var changes = client.watch(ResourceTypes.NAMESPACES, Selection.ALL, version)) {
+          wire.cut();
+          retried(() -> new RestClient(asking).get(ResourceTypes.NAMESPACES, DEFAULT));
+          assertThrows(Unreachable.class, () -> {
+            while (changes.next().isPresent()) { }
+          });
+        }
+        assertEquals(spare.url(), watching.url());
+      }
+    }
+  }
+
+  @Test
   void a_server_that_is_about_to_shut_down_is_kept_until_it_ends_the_connection() throws Exception {
     var learned = new LearnedServers();
     try (var api = LiveApi.start(directory); var other = LiveApi.start(directory);

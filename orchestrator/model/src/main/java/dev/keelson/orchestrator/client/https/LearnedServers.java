@@ -35,7 +35,7 @@ public final class LearnedServers {
     return urls;
   }
 
-  /** Makes each ring check its server at once if the URL matches, because the machine may be dead. Does not block. */
+  /** Makes each ring check its server at once if the URL matches. Does not block. */
   public void suspect(Predicate<String> url) {
     rings.forEach(ring -> ring.accept(url));
   }

@@ -44,7 +44,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   /** Periods without a response after which a connection that only has watches is checked. */
   private static final int QUIET_PERIODS_MAX = 3;
 
-  /** The time that a server gets if its machine does not respond to another server. */
+  /** The time that a server gets if there is other evidence against it, or against the connection. */
   private static final Duration SUSPECT_PATIENCE = Duration.ofMillis(200);
 
   private final List<Kubeconfig> given;
@@ -166,6 +166,10 @@ public final class ServerRing implements Transport, AutoCloseable {
     }
   }
 
+  String url() {
+    return current.url();
+  }
+
   /** Returns whether the ring has switched. */
   boolean checkCurrent() {
     return leaveIfDown(current, period);
@@ -174,7 +178,17 @@ public final class ServerRing implements Transport, AutoCloseable {
   private void suspect(Predicate<String> url) {
     var server = current;
     if (url.test(server.url())) {
-      Thread.ofVirtual().name("server-check").start(() -> leaveIfDown(server, SUSPECT_PATIENCE));
+      Thread.ofVirtual().name("server-check").start(() -> checkAfresh(server));
+    }
+  }
+
+  /** A check that is under way does not count, because it began before whatever caused the suspicion. */
+  private void checkAfresh(HttpsTransport server) {
+    checking.lock();
+    try {
+      var _ = leaveIfDown(server, SUSPECT_PATIENCE);
+    } finally {
+      checking.unlock();
     }
   }
 
@@ -226,6 +240,7 @@ public final class ServerRing implements Transport, AutoCloseable {
     current = next;
     learned.prefer(next.url());
     old.close();
+    learned.suspect(old.url()::equals); // a ring that only has watches would notice many seconds later
     if (closed) { // during the check
       next.close();
     }
