@@ -40,6 +40,8 @@ public final class Reports implements AutoCloseable {
 
   /** What API servers say of a write that others were quicker than, several times in a row. */
   private static final String MODIFIED = "the object has been modified";
+  /** What they say to a node about a pod that is not bound to it. */
+  private static final String ELSEWHERE = "with spec.nodeName set to itself";
 
   private final ApiClient client;
   private final Optional<UnsentReports> unsent;
@@ -204,10 +206,14 @@ public final class Reports implements AutoCloseable {
         || isOfAnother(refused);
   }
 
-  /** The patch has the pod's uid, and API servers call it invalid when the name is another pod's. */
+  /**
+   * The patch has the pod's uid, and API servers call it invalid when the name is another pod's. If that pod is not on
+   * this node, they forbid the patch first.
+   */
   private static boolean isOfAnother(Refusal refused) {
-    return refused.reason() == Reason.INVALID && refused.details().stream()
-        .flatMap(details -> details.causes().stream()).anyMatch(cause -> cause.field().equals("metadata.uid"));
+    return (refused.reason() == Reason.FORBIDDEN && refused.text().contains(ELSEWHERE))
+        || (refused.reason() == Reason.INVALID && refused.details().stream()
+            .flatMap(details -> details.causes().stream()).anyMatch(cause -> cause.field().equals("metadata.uid")));
   }
 
   @Override

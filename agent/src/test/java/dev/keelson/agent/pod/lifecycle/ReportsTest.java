@@ -19,6 +19,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReportsTest {
   /** One behind a proxy that does not find it at first, and whose pod others write all the time. */
@@ -52,14 +54,16 @@ final class ReportsTest {
   }
 
   /** One that has another pod of the name. */
-  private static final class LaterServer implements Transport {
+  private record LaterServer(int status) implements Transport {
+    private static final String FORBIDDEN = "{\"kind\": \"Status\", \"reason\": \"Forbidden\", \"message\":"
+        + " \"node \\\"m1\\\" can only update pod status for pods with spec.nodeName set to itself\"}";
     private static final String INVALID = "{\"kind\": \"Status\", \"reason\": \"Invalid\", \"message\": \"invalid\","
         + " \"details\": {\"name\": \"p\", \"kind\": \"Pod\", \"causes\": [{\"reason\": \"FieldValueInvalid\","
         + " \"message\": \"field is immutable\", \"field\": \"metadata.uid\"}]}}";
 
     @Override
     public Answer send(Request request) {
-      return new Answer(422, INVALID.getBytes(StandardCharsets.UTF_8));
+      return new Answer(status, (status == 403 ? FORBIDDEN : INVALID).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -81,13 +85,15 @@ final class ReportsTest {
     }
   }
 
-  @Test
-  void a_report_of_a_pod_whose_name_is_anothers_is_dropped(@TempDir Path directory)
+  @ParameterizedTest
+  @ValueSource(ints = {403, 422})
+  void a_report_of_a_pod_whose_name_is_anothers_is_dropped(int refusal, @TempDir Path directory)
       throws IOException, InterruptedException {
     var status = JsonNodeFactory.instance.objectNode();
     status.putArray("containerStatuses").addObject().putObject("state").putObject("terminated");
     UnsentReports.open(directory).keep(new ObjectKey("ns", "p"), new Report("u1", PodStatus.of(status), true));
-    try (var reports = Reports.start(new RestClient(new LaterServer()), 1, InstantSource.system(), directory)) {
+    var client = new RestClient(new LaterServer(refusal));
+    try (var reports = Reports.start(client, 1, InstantSource.system(), directory)) {
       reports.catchUp();
     }
     assertEquals(Map.of(), UnsentReports.open(directory).found());
