@@ -130,8 +130,7 @@ public final class BalancerAddresses implements AutoCloseable {
   private Map<String, Service> wanted() {
     var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
-    var unreachable = new HashMap<String, Set<String>>(PeerReports.unreachable(all));
-    unreachable.put(settings.nodeName(), unreachableNodes);
+    var unreachable = Shares.brokenPaths(PeerReports.unreachable(all), settings.nodeName(), unreachableNodes);
     var places = new HashMap<String, Integer>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
@@ -196,7 +195,7 @@ public final class BalancerAddresses implements AutoCloseable {
           }
         }
         if (!announced.isEmpty()) {
-          announce(announced, present.containsAll(announced.keySet()), known.isPresent() ? known : readCard());
+          announce(announced, known.isPresent() ? known : readCard());
         }
         if (wanted.isEmpty()) { // so that nothing is left when the load balancer is turned off
           device.delete();
@@ -278,12 +277,12 @@ public final class BalancerAddresses implements AutoCloseable {
     rounds.news();
   }
 
-  private void announce(Map<String, Service> addresses, boolean repeated, Optional<Neighbours> found)
+  private void announce(Map<String, Service> addresses, Optional<Neighbours> found)
       throws IOException, InterruptedException {
     var neighbours = found
         .orElseThrow(() -> new IOException("no network interface has the node's address " + settings.nodeAddress()));
-    // A node that receives nothing does not learn that another has taken over, and would draw the clients back.
-    boolean deaf = repeated && !neighbours.anyResponds();
+    // A node that receives nothing does not learn that another holds the address, and would draw its clients away.
+    boolean deaf = !neighbours.anyResponds();
     for (var each : addresses.entrySet()) {
       var address = each.getKey();
       try {

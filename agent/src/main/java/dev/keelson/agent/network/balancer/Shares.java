@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,22 @@ final class Shares {
   }
 
   /**
+   * The reports of all nodes, corrected by what this one sees now. Requests need both directions, so the nodes that it
+   * cannot reach cannot use its pods either. Both ends thus agree on a handover without the API.
+   */
+  static Map<String, Set<String>> brokenPaths(
+      Map<String, ? extends Set<String>> reports, String self, Set<String> unreachable) {
+    var paths = new HashMap<String, Set<String>>();
+    reports.forEach((node, others) -> paths.put(node, new HashSet<>(others)));
+    unreachable.forEach(node -> paths.computeIfAbsent(node, _ -> new HashSet<>()).add(self));
+    paths.put(self, unreachable);
+    return paths;
+  }
+
+  /**
    * Those of the nodes that reach an endpoint over the pod network, or all if none does.
    *
-   * @param unreachable as in {@link PeerReports#unreachable}
+   * @param unreachable as {@link #brokenPaths} returns them
    */
   static Set<String> reaching(
       Collection<EndpointSlice> slices, Set<String> nodes, Map<String, Set<String>> unreachable) {

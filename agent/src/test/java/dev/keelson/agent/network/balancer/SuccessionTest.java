@@ -109,6 +109,13 @@ class SuccessionTest {
     awaitAnnouncer(first);
   }
 
+  @Test
+  void the_node_with_the_only_endpoint_takes_the_address_when_it_cannot_reach_the_owner() {
+    new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
+    Objects.requireNonNull(agents.get(first)).avoid(Set.of("" + owner));
+    awaitAnnouncer(first);
+  }
+
   private <T extends AutoCloseable> T keep(T part) {
     open.add(part);
     return part;
