@@ -24,7 +24,8 @@ final class Faults {
       fallocate -l $(df -B1 --output=avail /var/tmp | tail -n 1) /var/tmp/ballast || true
       cat /dev/zero >/var/tmp/ballast-rest || true
       (($(df -BM --output=avail /var/tmp | tr -dc 0-9) < 32))""";
-  private static final String COPIES = "find /var/lib/keelson/member -maxdepth 1 -name 'replaced-*' | wc -l";
+  /** A repair ends when the new member votes. Until then, the others are no majority without each other. */
+  private static final String PROMOTIONS = "grep -ac 'Promoted to a voting' /mnt/records/$HOSTNAME.journal || true";
   private static final String DAMAGE = """
       systemctl stop --no-block keelson-server
       systemctl kill --signal=KILL keelson-server || true
@@ -110,12 +111,12 @@ final class Faults {
   }
 
   private void damage(Fault fault, Action wait) throws IOException, InterruptedException {
-    int before = Integer.parseInt(machines.on(fault.machine(), COPIES).strip());
+    int before = Integer.parseInt(machines.on(fault.machine(), PROMOTIONS).strip());
     timeline.record(fault, on(fault.machine(), DAMAGE), () -> {
       wait.run();
       // If the server never repairs itself, the cluster does not recover, and the judge reports that.
       var _ = machines.tryOn(fault.machine(), REPAIR_LIMIT,
-          "until (($(%s) > %d)); do sleep 0.5; done".formatted(COPIES, before));
+          "until (($(%s) > %d)); do sleep 0.5; done".formatted(PROMOTIONS, before));
     }, NOTHING);
   }
 

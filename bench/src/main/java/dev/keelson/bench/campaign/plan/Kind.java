@@ -13,7 +13,7 @@ public enum Kind {
   HANG(Scope.MACHINE, 1, "freezes all processes, while the kernel responds"),
   DISK_FREEZE(Scope.MACHINE, 1, "blocks all writes to the disk"),
   DISK_FULL(Scope.MACHINE, 1, "fills the disk"),
-  DISK_DAMAGE(Scope.MACHINE, 1, "corrupts the store, and lasts at least until the server has set it aside"),
+  DISK_DAMAGE(Scope.MACHINE, 1, "corrupts the store, and lasts at least until the server votes again"),
   RUNTIME_FREEZE(Scope.MACHINE, 1, "stops containerd"),
   LINK(Scope.MACHINE, 1, "takes the network device down, which deletes its routes"),
   FIREWALL(Scope.MACHINE, 1, "flushes all nftables rules; has no duration"),
