@@ -15,6 +15,9 @@ import java.util.Set;
 final class NodeTaintPlan {
   private static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
 
+  /** A node whose disk or runtime hangs is still Ready. It may only be slow, so it is used if no other fits. */
+  private static final String STALLED = "keelson.dev/stalled";
+
   /** Of a condition that is True, other than Ready. */
   private static final Map<String, String> OF_CONDITION = Map.of(
       "MemoryPressure", "node.kubernetes.io/memory-pressure",
@@ -47,6 +50,9 @@ final class NodeTaintPlan {
     var there = node.spec().taints();
     var wanted = new LinkedHashMap<String, Taint>();
     noSchedule(node).forEach(key -> put(wanted, key, TaintEffect.NO_SCHEDULE, now));
+    if (node.status().isTrue("Ready") && node.status().isTrue("SelfTestFailed")) {
+      put(wanted, STALLED, TaintEffect.PREFER_NO_SCHEDULE, now);
+    }
     var evicting = evicting(node);
     boolean allowed = switch (eviction) {
       case BEGIN -> true;
@@ -109,7 +115,8 @@ final class NodeTaintPlan {
   }
 
   private static boolean isOwn(Taint taint) {
-    return (taint.effect() == TaintEffect.NO_SCHEDULE && OWN.contains(taint.key())) || Taints.isOfNodeDown(taint);
+    return (taint.effect() == TaintEffect.NO_SCHEDULE && OWN.contains(taint.key())) || Taints.isOfNodeDown(taint)
+        || (taint.effect() == TaintEffect.PREFER_NO_SCHEDULE && taint.key().equals(STALLED));
   }
 
   private static void put(Map<String, Taint> wanted, String key, TaintEffect effect, Instant now) {

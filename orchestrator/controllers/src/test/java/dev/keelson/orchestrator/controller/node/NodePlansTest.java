@@ -61,6 +61,14 @@ class NodePlansTest {
   }
 
   @Test
+  void new_pods_avoid_a_node_while_its_disk_or_runtime_hangs() {
+    var conditions = "{type: Ready, status: 'True'}, {type: SelfTestFailed, status: '%s'}";
+    assertEquals("keelson.dev/stalled:PreferNoSchedule", taints(node(conditions.formatted("True"), ""), Eviction.STOP));
+    assertEquals("", taints(node(conditions.formatted("False"),
+        "taints: [{key: keelson.dev/stalled, effect: PreferNoSchedule}]"), Eviction.STOP));
+  }
+
+  @Test
   void pods_are_sent_away_only_when_that_is_allowed() {
     assertEquals("unreachable:NoSchedule", taints(ready("Unknown"), Eviction.GO_ON));
     var evicting = node("{type: Ready, status: Unknown}",
