@@ -4,12 +4,14 @@ import dev.keelson.bench.campaign.plan.Kind;
 import dev.keelson.bench.campaign.record.App;
 import dev.keelson.bench.campaign.record.Records.Holders;
 import dev.keelson.bench.campaign.record.Records.Request;
+import dev.keelson.bench.campaign.record.Span;
 import dev.keelson.bench.campaign.record.Stream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Where a rule cannot hold, with the time that applies instead. {@code docs/operate/failures.md} must list each. The
@@ -18,6 +20,8 @@ import java.util.Optional;
 public enum Exemption {
   /** A machine whose processes hang looks like a slow one, so Kubernetes' timing applies. */
   HANG,
+  /** So does one whose disk or runtime hangs, and the scheduler may choose it until that is reported. */
+  STALL,
   /** A machine that reaches only outside clients cannot tell that from the death of the others. */
   SPLIT,
   /** The new holder of an address does not know the connections of the old one, and resets them. */
@@ -33,6 +37,7 @@ public enum Exemption {
   private static final long SECOND_FENCING = 35_000;
   /** A replica leaves the census at its SIGTERM, but serves for this much longer. */
   private static final long LAME_DUCK = 2_000;
+  private static final long STALL_REPORT = 25_000;
   private static final long NEAR_MOVE = 2_000;
   private static final Map<String, App> BALANCED = Map.of("10.0.0.200", App.SPREAD, "10.0.0.201", App.SINGLE);
 
@@ -47,7 +52,7 @@ public enum Exemption {
     long to = request.time() + RequestRule.TIMEOUT;
     return stream.app().flatMap(app -> Arrays.stream(values()).filter(exemption -> switch (exemption) {
       case HANG -> wentToHungPod(request, history);
-      case SPLIT -> false;
+      case STALL, SPLIT -> false;
       case MOVE -> wasResetByMove(request, holders);
       case NO_API -> views.wereOutdated(stream.client(), app, from, to);
       case FLOW -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to);
@@ -71,13 +76,21 @@ public enum Exemption {
 
   /** For a shortage of replicas that has lasted longer than its limit. That applies again when the hang has ended. */
   static Optional<Exemption> of(List<Moment> shortage, App app, long limit) {
+    long recent = shortage.getFirst().time() - STALL_REPORT;
+    if (explains(shortage, app, limit, fault -> fault.kind() == Kind.HANG)) {
+      return Optional.of(HANG);
+    }
+    return Optional.of(STALL).filter(_ -> explains(shortage, app, limit, fault -> fault.injected() >= recent
+        && (fault.kind() == Kind.DISK_FREEZE || fault.kind() == Kind.RUNTIME_FREEZE)));
+  }
+
+  private static boolean explains(List<Moment> shortage, App app, long limit, Predicate<Span> hangs) {
     long begin = shortage.getFirst().time();
     long end = shortage.getLast().time();
-    var hung = shortage.stream().filter(moment -> moment.nodes().stream()
-        .anyMatch(node -> moment.has(node, Kind.HANG) && !(app == App.FENCED && moment.hosts(node, app)))).toList();
-    return Optional.of(HANG).filter(_ -> !hung.isEmpty() && hung.getFirst().time() - begin <= limit
-        && end - hung.getLast().time() <= limit
-        && end - begin <= (app == App.FENCED ? limit + SECOND_FENCING : HUNG_STATELESS));
+    var hung = shortage.stream().filter(moment -> moment.faults().stream().filter(hangs).map(Span::machine)
+        .anyMatch(node -> moment.nodes().contains(node) && !(app == App.FENCED && moment.hosts(node, app)))).toList();
+    return !hung.isEmpty() && hung.getFirst().time() - begin <= limit && end - hung.getLast().time() <= limit
+        && end - begin <= (app == App.FENCED ? limit + SECOND_FENCING : HUNG_STATELESS);
   }
 
   /** Whether one holder reaches no other node, and each has an endpoint on its side. */

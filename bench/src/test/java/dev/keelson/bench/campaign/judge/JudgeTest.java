@@ -156,6 +156,12 @@ final class JudgeTest {
     assertTrue(scene().fault(Kind.HANG, 3, 45, 50).moves(SINGLE, 10, 2, 52).breaks(REPLACEMENT));
   }
 
+  @Test
+  void a_replacement_may_wait_on_a_node_whose_stall_was_not_yet_reported() {
+    assertTrue(scene().fault(Kind.RUNTIME_FREEZE, 3, 10, 90).moves(SINGLE, 34, 3, 92).isExemptFrom(REPLACEMENT));
+    assertTrue(scene().fault(Kind.RUNTIME_FREEZE, 3, 10, 90).moves(SINGLE, 36, 3, 92).breaks(REPLACEMENT));
+  }
+
   /** The majority is back after 30 s, the API 15 s later, and then requests have their usual 5 s. */
   @ParameterizedTest
   @CsvSource({"2, single, 49, false", "2, single, 51, true", "0, spread, 49, false", "0, spread, 51, true",
