@@ -44,17 +44,23 @@ final class AddressProbe implements AutoCloseable {
 
   private record Target(String address, int place, Standby standby) {}
 
+  /** This node's place in the line of succession of an address, where the owner has 0. */
+  record Place(int number, boolean isOwnerUnreachable) {}
+
   /** @param changed runs when this node starts or stops standing in; it must not block */
   AddressProbe(Tools tools, Runnable changed) {
     this.tools = tools;
     this.changed = changed;
   }
 
-  /** Sets the addresses, each with this node's place in the line of succession. */
-  synchronized void follow(Map<String, Integer> places) {
+  /** Sets the addresses. */
+  synchronized void follow(Map<String, Place> places) {
     targets.values().removeIf(target -> !places.containsKey(target.address));
-    places.forEach((address, place) -> targets.compute(InetAddress.ofLiteral(address),
-        (_, known) -> new Target(address, place, known == null ? new Standby() : known.standby)));
+    places.forEach((address, place) -> {
+      var standby = standby(address).orElseGet(Standby::new);
+      standby.setOwnerUnreachable(place.isOwnerUnreachable);
+      targets.put(InetAddress.ofLiteral(address), new Target(address, place.number, standby));
+    });
     if (!targets.isEmpty() && !closed && thread.getState() == Thread.State.NEW) {
       thread.start();
     }

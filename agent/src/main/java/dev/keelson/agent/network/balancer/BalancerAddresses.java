@@ -131,15 +131,15 @@ public final class BalancerAddresses implements AutoCloseable {
     var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
     var unreachable = Shares.brokenPaths(PeerReports.unreachable(all), settings.nodeName(), unreachableNodes);
-    var places = new HashMap<String, Integer>();
+    var places = new HashMap<String, AddressProbe.Place>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
         var alive = Shares.candidates(address, all);
         var slices = services.slices(key);
-        int place = Shares.line(address, service, slices, Shares.reaching(slices, alive, unreachable))
-            .indexOf(settings.nodeName());
+        var line = Shares.line(address, service, slices, Shares.reaching(slices, alive, unreachable));
+        int place = line.indexOf(settings.nodeName());
         if (place > 0) {
-          places.put(address, place);
+          places.put(address, new AddressProbe.Place(place, unreachableNodes.contains(line.getFirst())));
         }
         if (place == 0 || (place > 0 && probe.standsIn(address))) {
           wanted.put(address, service);

@@ -6,8 +6,8 @@ import java.util.Optional;
  * Decides from the replies to its probes whether this node stands in for the owner of one address. It counts probes
  * instead of time, so a stall of this agent is not mistaken for silence.
  *
- * <p>Only an address that has replied before can fall silent. A node in another network therefore never stands in.
- * Neither does one that receives nothing at all, nor one whose fellow successor still gets replies.
+ * <p>An address that has never replied may be in another network, so its silence counts only while its owner's pods are
+ * unreachable too. A node that receives nothing at all never stands in, nor one whose fellow successor gets replies.
  */
 final class Standby {
   /** Unanswered probes in a row, for each place in the line of succession. */
@@ -23,6 +23,11 @@ final class Standby {
   private int misses;
   private int rivalReplies;
   private boolean active;
+  private boolean ownerUnreachable;
+
+  void setOwnerUnreachable(boolean unreachable) {
+    ownerUnreachable = unreachable;
+  }
 
   /** A probe was sent. */
   void asked() {
@@ -63,16 +68,19 @@ final class Standby {
     if (replied.isPresent()) {
       rivalReplies++;
       int patience = ownCard.compareTo(replied.get()) < 0 ? 2 * REPLIES_OF_RIVAL : REPLIES_OF_RIVAL;
-      if (!active || place > 1 || replied.equals(holder) || rivalReplies >= patience) {
+      if (!active || place > 1 || holder.isEmpty() || replied.equals(holder) || rivalReplies >= patience) {
         holder = replied;
         active = false;
         misses = 0;
         rivalReplies = 0;
       }
-    } else if (deaf && holder.isPresent()) {
+    } else if (!expectsReplies()) {
+      active = false;
+      misses = 0;
+    } else if (deaf) {
       active = false;
       misses = 1;
-    } else if (asked && holder.isPresent()) {
+    } else if (asked) {
       rivalReplies = 0;
       active = active || ++misses >= MISSES * place;
     }
@@ -80,6 +88,10 @@ final class Standby {
     replied = Optional.empty();
     vouched = Optional.empty();
     return active != before;
+  }
+
+  private boolean expectsReplies() {
+    return holder.isPresent() || ownerUnreachable;
   }
 
   /** Whether this node is to announce the address. */
@@ -93,7 +105,7 @@ final class Standby {
   }
 
   boolean needsSecondOpinion() {
-    return holder.isPresent() && !heardDirectly;
+    return expectsReplies() && !heardDirectly;
   }
 
   /** The card for which this node can vouch. Hearsay is not passed on, or two nodes could keep it alive. */

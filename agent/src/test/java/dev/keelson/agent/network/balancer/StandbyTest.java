@@ -8,11 +8,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StandbyTest {
   /**
    * One character for each probe: o = the owner replies, b or r = a rival does, . = nobody, x = it was not sent, v =
-   * another successor vouches for the owner, d = nobody replies and this node receives nothing.
+   * another successor vouches for the owner, d = nobody replies and this node receives nothing, u = nobody replies and
+   * the owner's pods are unreachable.
    */
   @ParameterizedTest(name = "{3}")
   @CsvSource({
       "1, ...................., --------------------, an address that never replied is in another network",
+      "1, uuuuuuuo.,            -----AA--,            unless its owner is unreachable as after a power cut of all",
+      "1, uuuuuuu..,            -----AA--,            and only for that time",
       "1, o.....o.....o,        -------------,        lost probes change nothing",
       "1, oxxxxxxxxxx,          -----------,          a probe that was not sent is no miss",
       "1, o.......o.,           ------AA--,           the first successor stands in until the owner is back",
@@ -31,12 +34,13 @@ class StandbyTest {
     var standby = new Standby();
     var states = new StringBuilder();
     probes.chars().forEach(probe -> {
+      standby.setOwnerUnreachable(probe == 'u');
       if (probe != 'x') {
         standby.asked();
       }
       if (probe == 'v') {
         standby.vouched("o");
-      } else if (".xd".indexOf(probe) < 0) {
+      } else if (".xdu".indexOf(probe) < 0) {
         standby.replied(Character.toString(probe));
       }
       standby.judge(place, "q", probe == 'd' && standby.dependsOnHearing(place));
