@@ -59,8 +59,8 @@ final class Views {
   private boolean misleads(Moment moment, int node, App app) {
     var view = view(moment, node);
     var running = moment.census().replicas();
-    if (view.offline) {
-      return !moment.hosts(node, app);
+    if (view.offline) { // while the servers start, it may already get the addresses from before the boot
+      return !moment.hosts(node, app) || moment.hasQuorum(node);
     }
     var used = view.replicas.stream()
         .filter(replica -> replica.app() == app && moment.connects(node, replica.machine(), true)).toList();

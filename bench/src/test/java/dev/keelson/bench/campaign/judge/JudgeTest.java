@@ -165,12 +165,18 @@ final class JudgeTest {
   /** The majority is back after 30 s, the API 15 s later, and then requests have their usual 5 s. */
   @ParameterizedTest
   @CsvSource({"2, single, 49, false", "2, single, 51, true", "0, spread, 49, false", "0, spread, 51, true",
-      "1, single, 40, true", "2, spread, 40, true", "2, dns, 40, true"})
+      "1, single, 49, false", "1, single, 51, true", "2, dns, 40, true"})
   void after_a_power_cut_of_all_nodes_know_only_their_own_pods(int client, String name, int until, boolean breaks) {
     var scene = scene().fault(Kind.POWER, 1, 10, 30).fault(Kind.POWER, 2, 10, 30).fault(Kind.POWER, 3, 10, 30)
         .serverDown(1, 10, 30).serverDown(2, 10, 30).serverDown(3, 10, 30).fails(client, name, 10, until);
     assertEquals(breaks, scene.breaks(REQUESTS));
     assertEquals(!breaks, scene.isExemptFrom(REQUESTS));
+  }
+
+  @Test
+  void a_node_that_boots_alone_serves_its_own_pods() {
+    assertTrue(scene().fault(Kind.POWER, 1, 10, 30).fault(Kind.POWER, 2, 10, 90).fault(Kind.POWER, 3, 10, 90)
+        .fails(1, "single", 10, 40).breaks(REQUESTS));
   }
 
   @Test
