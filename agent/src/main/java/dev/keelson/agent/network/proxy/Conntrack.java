@@ -18,6 +18,12 @@ record Conntrack(Tools tools) {
   private static final Logger LOG = LoggerFactory.getLogger(Conntrack.class);
 
   /**
+   * Most entries of a busy node are closed ones. An entry that is half closed, as when a client has given up, would
+   * lead the next connection from the same port to its endpoint.
+   */
+  private static final List<String> OPEN_STATES = List.of("ESTABLISHED", "SYN_SENT", "FIN_WAIT", "CLOSE_WAIT");
+
+  /**
    * Deletes the entries that these arguments select, which resets TCP connections: the client's next packet is rejected
    * or reaches another endpoint. A client that only waits for a response would never send one, so it is made to.
    */
@@ -49,7 +55,7 @@ record Conntrack(Tools tools) {
   void disconnect(Family family, Predicate<InetSocketAddress> endpoints) throws InterruptedException {
     var selection = List.of("-f", family == Family.IPV4 ? "ipv4" : "ipv6", "-p", "tcp", "--dst-nat");
     var used = new HashSet<InetSocketAddress>();
-    for (var state : List.of("ESTABLISHED", "SYN_SENT")) { // most entries of a busy node are closed ones
+    for (var state : OPEN_STATES) {
       try {
         var listing = tools.run(words(List.of("conntrack", "-L"), selection, "--state", state).toArray(String[]::new));
         TrackedConnection.parse(listing).map(TrackedConnection::endpoint).filter(endpoints).forEach(used::add);

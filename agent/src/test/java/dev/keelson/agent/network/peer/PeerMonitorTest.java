@@ -145,6 +145,21 @@ class PeerMonitorTest {
   }
 
   @Test
+  void a_connection_that_its_client_has_given_up_is_forgotten_with_its_endpoint() throws Exception {
+    start(network.pod(2, 3).inside(() -> new ServerSocket(8080)));
+    new SampleCluster().service("web", SERVICE).endpoints(8080, "10.244.2.3").put(api);
+    startAgents(ProxySettings.Mode.NFTABLES);
+    var client = connect(network.pod(1, 3), "10.96.1.1");
+    drop(POD_TRAFFIC);
+    awaitReport("m2");
+    client.close();
+    awaitOnM1("conntrack -L --orig-dst 10.96.1.1 | grep FIN_WAIT");
+
+    new SampleCluster().service("web", SERVICE).endpoints(8080, "10.244.1.2").put(api);
+    awaitOnM1("! conntrack -L --orig-dst 10.96.1.1 | grep -w 10.244.2.3");
+  }
+
+  @Test
   void a_reachable_endpoint_keeps_its_connections_when_it_is_withdrawn() throws Exception {
     start(network.pod(2, 3).inside(() -> new ServerSocket(8080)));
     new SampleCluster().service("web", SERVICE).endpoints(8080, "10.244.2.3").put(api);
