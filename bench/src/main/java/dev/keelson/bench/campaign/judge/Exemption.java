@@ -52,19 +52,32 @@ public enum Exemption {
     long to = request.time() + RequestRule.TIMEOUT;
     return stream.app().flatMap(app -> Arrays.stream(values()).filter(exemption -> switch (exemption) {
       case HANG -> wentToHungPod(request, history);
-      case STALL, SPLIT -> false;
-      case MOVE -> wasResetByMove(request, holders);
+      case STALL -> false;
+      case SPLIT -> (wasReset(request) || request.detail().contains("refused"))
+          && near(request, holders).stream().anyMatch(round -> isSplit(round, history));
+      case MOVE -> wasReset(request)
+          && near(request, holders).stream().map(Holders::machines).distinct().count() > 1;
       case NO_API -> views.wereOutdated(stream.client(), app, from, to);
       case FLOW -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to);
     }).findFirst());
   }
 
-  private static boolean wasResetByMove(Request request, List<Holders> all) {
+  private static boolean wasReset(Request request) {
+    return request.stream().isKept() && request.detail().contains("reset");
+  }
+
+  /** Who held the address of an outside request at about its time. */
+  private static List<Holders> near(Request request, List<Holders> all) {
     var stream = request.stream();
-    return stream.client() == Stream.OUTSIDE && stream.isKept() && request.detail().contains("reset")
-        && all.stream().filter(holders -> Math.abs(holders.time() - request.time()) <= NEAR_MOVE
-            && stream.app().equals(Optional.ofNullable(BALANCED.get(holders.address()))))
-        .map(Holders::machines).distinct().count() > 1;
+    return all.stream().filter(holders -> stream.client() == Stream.OUTSIDE
+        && Math.abs(holders.time() - request.time()) <= NEAR_MOVE
+        && stream.app().equals(Optional.ofNullable(BALANCED.get(holders.address())))).toList();
+  }
+
+  /** Clients then go to the side that has announced the address last. */
+  private static boolean isSplit(Holders holders, History history) {
+    return holders.machines().size() > 1 && history.between(holders.time(), holders.time()).stream()
+        .anyMatch(moment -> holders.machines().stream().anyMatch(moment::isAlone));
   }
 
   /** It may have, while the node is still Ready. */

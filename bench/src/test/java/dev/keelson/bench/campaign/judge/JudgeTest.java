@@ -217,6 +217,15 @@ final class JudgeTest {
   }
 
   @Test
+  void clients_that_change_sides_in_a_split_are_reset_but_never_left_waiting() {
+    assertTrue(scene().fault(Kind.SPLIT, 3, 10, 50).twoHolders(13, 50).isReset(OUTSIDE, "spread-kept", 30)
+        .isExemptFrom(REQUESTS));
+    assertTrue(scene().fault(Kind.SPLIT, 3, 10, 50).twoHolders(13, 50).fails(OUTSIDE, "spread", 30, 30)
+        .breaks(REQUESTS));
+    assertTrue(scene().twoHolders(13, 50).isReset(OUTSIDE, "spread-kept", 30).breaks(REQUESTS));
+  }
+
+  @Test
   void an_address_that_moves_may_reset_outside_connections() {
     assertTrue(scene().twoHolders(20, 21).isReset(OUTSIDE, "spread-kept", 21).isExemptFrom(REQUESTS));
     assertTrue(scene().twoHolders(20, 21).isReset(OUTSIDE, "spread-kept", 24).breaks(REQUESTS));
