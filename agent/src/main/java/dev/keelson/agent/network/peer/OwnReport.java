@@ -48,12 +48,11 @@ record OwnReport(boolean takesPart, List<Node> neighbours, Set<String> respondin
     }
   }
 
-  /** A name stays in the report until its node responds, also across a restart. */
+  /** A name stays in the report until its node responds, also across a restart and while that node is not Ready. */
   private String unreachable(Node self) {
     var names = new HashSet<>(List.of(self.annotation(PeerReports.UNREACHABLE).split(",", -1)));
     names.removeAll(responding);
     names.addAll(silent);
-    return neighbours.stream().filter(PeerReports::isReady).map(Node::name).filter(names::contains).sorted()
-        .collect(Collectors.joining(","));
+    return neighbours.stream().map(Node::name).filter(names::contains).sorted().collect(Collectors.joining(","));
   }
 }

@@ -172,6 +172,17 @@ class PeerMonitorTest {
     assertOpen(client);
   }
 
+  /** Otherwise a node whose link also flaps would count as reachable whenever it becomes Ready again. */
+  @Test
+  void a_node_that_is_not_ready_is_reported_too() throws Exception {
+    startAgents(ProxySettings.Mode.NFTABLES);
+    var down = Objects.requireNonNull(nodes.get("m2"));
+    down.editStatus().editConditions().getFirst().setStatus("Unknown");
+    api.put(NODES, down.copy().tree());
+    drop(POD_TRAFFIC);
+    awaitReport("m2");
+  }
+
   @Test
   void routes_return_with_the_network_device() throws Exception {
     startAgents(ProxySettings.Mode.NFTABLES);

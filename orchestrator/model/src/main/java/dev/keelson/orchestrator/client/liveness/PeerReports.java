@@ -78,9 +78,9 @@ public final class PeerReports {
   }
 
   /**
-   * The Ready nodes whose pods most of their observers cannot reach. An observer counts only if it reaches at least
-   * half of its own neighbours, and only while those name less than half of the cluster, unlike after an even split.
-   * One such observer is enough if all others agree with it, and few nodes are in that state.
+   * The Ready nodes whose pods the others cannot reach. An observer is sound if it reaches at least half of its own
+   * neighbours. A node is isolated if more than half of its observers are sound and name it, or if all name it and one
+   * is sound. Each rule applies only while it concerns less than half of the cluster, unlike after an even split.
    */
   public static SortedSet<String> isolated(Collection<Node> nodes) {
     long size = nodes.stream().filter(PeerReports::counts).count();
