@@ -5,7 +5,7 @@ import dev.keelson.agent.network.balancer.BalancerAddresses;
 import dev.keelson.agent.network.balancer.BalancerSettings;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.network.peer.PeerMonitor;
-import dev.keelson.agent.network.peer.PeerMonitor.UnreachablePeers;
+import dev.keelson.agent.network.peer.PeerMonitor.Verdicts;
 import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.policy.NetworkPolicies;
@@ -16,9 +16,11 @@ import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.lifecycle.Closer;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Everything that connects pods: network, services, policies and DNS of a node. */
 final class Connections {
@@ -82,7 +85,7 @@ final class Connections {
         new BalancerSettings(settings.name(), settings.address(), Tools.HERE), services, nodes, current,
         ForwardClock.SYSTEM, reporter("load balancer")));
     parts.add(PeerMonitor.start(podNetwork, nodes, network.ready(), ForwardClock.SYSTEM, ForwardClock.MONOTONIC,
-        new PeerMonitor.Listener(network::checkPath, avoidance(proxy, balancer))));
+        new PeerMonitor.Listener(network::checkPath, avoidance(proxy, balancer, nodes))));
     parts.add(selfTest.start(podNetwork, nodes, dns, network.ready()));
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, ForwardClock.SYSTEM,
         () -> metrics.withProcess(proxy.metrics())));
@@ -99,16 +102,21 @@ final class Connections {
     };
   }
 
-  private Consumer<UnreachablePeers> avoidance(ServiceProxy proxy, BalancerAddresses balancer) {
-    var before = new AtomicReference<Set<String>>(Set.of());
+  private Consumer<Verdicts> avoidance(ServiceProxy proxy, BalancerAddresses balancer, TypedInformer<Node> nodes) {
+    var silent = new AtomicReference<Set<String>>(Set.of());
     return now -> {
-      proxy.avoid(now.podNetworks());
-      balancer.avoid(now.nodes());
-      if (!now.nodes().containsAll(before.getAndSet(now.nodes()))) {
-        // After a partition, TCP may wait for many seconds before it retransmits, and the watches with it.
-        settings.cluster().servers().learned().suspect(_ -> true);
-      }
+      proxy.avoid(now.silentNetworks());
+      balancer.follow(now.silentNodes(), now.respondingNodes());
+      silent.getAndSet(now.silentNodes()).stream().filter(now.respondingNodes()::contains)
+          .forEach(returned -> checkServersAtEnds(returned, nodes));
     };
+  }
+
+  /** After a partition, TCP may wait for many seconds before it retransmits, and the watches with it. */
+  private void checkServersAtEnds(String peer, TypedInformer<Node> nodes) {
+    var ends = Stream.of(peer, settings.name()).flatMap(name -> nodes.lister().get(ObjectKey.of(name)).stream())
+        .toList();
+    settings.cluster().servers().learned().suspect(url -> ends.stream().anyMatch(node -> Machines.hosts(node, url)));
   }
 
   private RuleReporter reporter(String part) {

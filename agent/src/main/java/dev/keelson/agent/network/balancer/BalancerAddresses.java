@@ -60,11 +60,13 @@ public final class BalancerAddresses implements AutoCloseable {
   private final Set<ObjectKey> balanced = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean repeatIsDue = new AtomicBoolean();
   private final List<Runnable> silences = new ArrayList<>();
-  private volatile Set<String> unreachableNodes = Set.of();
+  private volatile Peers peers = new Peers(Set.of(), Set.of());
 
   /** The addresses that the device had last; empty if they are unknown, or after a failure. */
   private Optional<Set<String>> held = Optional.empty();
   private Optional<Device.Card> card = Optional.empty();
+
+  private record Peers(Set<String> silent, Set<String> responding) {}
 
   private BalancerAddresses(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
       Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
@@ -106,14 +108,17 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   /**
-   * Sets the nodes whose pods this node cannot reach, which it knows even if it cannot tell the API. It also repeats
-   * its announcements, because such a node may have taken this one for dead. One thread at a time.
+   * Sets the nodes whose pods this node cannot reach and can reach, which it knows even without the API. It also
+   * repeats its announcements, because a silent node may have taken this one for dead. One thread at a time.
    */
-  public void avoid(Set<String> names) {
-    if (!names.equals(unreachableNodes)) {
-      unreachableNodes = Set.copyOf(names);
+  public void follow(Set<String> silent, Set<String> responding) {
+    var before = peers;
+    peers = new Peers(Set.copyOf(silent), Set.copyOf(responding));
+    if (!silent.equals(before.silent)) {
       repeat();
       repeatLater();
+    } else if (!responding.equals(before.responding)) {
+      rounds.news();
     }
   }
 
@@ -130,7 +135,9 @@ public final class BalancerAddresses implements AutoCloseable {
   private Map<String, Service> wanted() {
     var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
-    var unreachable = Shares.brokenPaths(PeerReports.unreachable(all), settings.nodeName(), unreachableNodes);
+    var seen = peers;
+    var unreachable =
+        Shares.brokenPaths(PeerReports.unreachable(all), settings.nodeName(), seen.silent, seen.responding);
     var places = new HashMap<String, AddressProbe.Place>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
@@ -139,7 +146,7 @@ public final class BalancerAddresses implements AutoCloseable {
         var line = Shares.line(address, service, slices, Shares.reaching(slices, alive, unreachable));
         int place = line.indexOf(settings.nodeName());
         if (place > 0) {
-          places.put(address, new AddressProbe.Place(place, unreachableNodes.contains(line.getFirst())));
+          places.put(address, new AddressProbe.Place(place, seen.silent.contains(line.getFirst())));
         }
         if (place == 0 || (place > 0 && probe.standsIn(address))) {
           wanted.put(address, service);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -55,15 +56,22 @@ final class Shares {
   }
 
   /**
-   * The reports of all nodes, corrected by what this one sees now. Requests need both directions, so the nodes that it
-   * cannot reach cannot use its pods either. Both ends thus agree on a handover without the API.
+   * The reports of all nodes, corrected by what this one sees now. Requests need both directions, so each broken path
+   * is listed for both ends. They thus agree on a handover without the API, and also if only one watches the other.
    */
   static Map<String, Set<String>> brokenPaths(
-      Map<String, ? extends Set<String>> reports, String self, Set<String> unreachable) {
+      Map<String, ? extends Set<String>> reports, String self, Set<String> silent, Set<String> responding) {
     var paths = new HashMap<String, Set<String>>();
-    reports.forEach((node, others) -> paths.put(node, new HashSet<>(others)));
-    unreachable.forEach(node -> paths.computeIfAbsent(node, _ -> new HashSet<>()).add(self));
-    paths.put(self, unreachable);
+    BiConsumer<String, Set<String>> add = (node, others) -> others.forEach(other -> {
+      paths.computeIfAbsent(node, _ -> new HashSet<>()).add(other);
+      paths.computeIfAbsent(other, _ -> new HashSet<>()).add(node);
+    });
+    reports.forEach(add);
+    add.accept(self, silent);
+    for (var node : responding) {
+      paths.getOrDefault(node, new HashSet<>()).remove(self);
+      paths.getOrDefault(self, new HashSet<>()).remove(node);
+    }
     return paths;
   }
 

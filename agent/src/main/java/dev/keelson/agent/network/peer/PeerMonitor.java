@@ -60,12 +60,12 @@ public final class PeerMonitor implements AutoCloseable {
    * Any thread may call it.
    *
    * @param missed runs when a probe of a Ready node has failed, for which this node's routes may be the cause
-   * @param unreachable gets all that this node cannot reach, after each change; it must not block
+   * @param verdicts gets all of them after each change; it must not block
    */
-  public record Listener(PathCheck missed, Consumer<UnreachablePeers> unreachable) {}
+  public record Listener(PathCheck missed, Consumer<Verdicts> verdicts) {}
 
-  /** A node is among them only if its pods respond in no IP family. */
-  public record UnreachablePeers(Set<Network> podNetworks, Set<String> nodes) {}
+  /** A node is silent only if its pods respond in no IP family. One that has not been judged yet is in neither set. */
+  public record Verdicts(Set<Network> silentNetworks, Set<String> silentNodes, Set<String> respondingNodes) {}
 
   /** May block. */
   public interface PathCheck {
@@ -151,8 +151,7 @@ public final class PeerMonitor implements AutoCloseable {
   /** The report says whether this node listens, so both are retried together. */
   private boolean report(Node self) {
     boolean isListening = listeners.open();
-    var responding = with(Reachability.ANSWERS).map(Target::node).collect(Collectors.toSet());
-    return new OwnReport(isListening && !listeners.isEmpty(), neighbours, responding, unreachableNodes())
+    return new OwnReport(isListening && !listeners.isEmpty(), neighbours, respondingNodes(), unreachableNodes())
         .publish(self, settings.client()) && isListening;
   }
 
@@ -221,8 +220,12 @@ public final class PeerMonitor implements AutoCloseable {
 
   /** Under a lock, so that an older result cannot overtake a newer one. */
   private synchronized void notifyListener() {
-    listener.unreachable().accept(new UnreachablePeers(
-        with(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()), unreachableNodes()));
+    listener.verdicts().accept(new Verdicts(with(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()),
+        unreachableNodes(), respondingNodes()));
+  }
+
+  private Set<String> respondingNodes() {
+    return with(Reachability.ANSWERS).map(Target::node).collect(Collectors.toSet());
   }
 
   private Set<String> unreachableNodes() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,12 @@ final class SharesTest {
     var unreachable = Map.of("a", Set.of("c", "d"), "b", Set.of("c", "d"), "c", Set.of("a", "b", "d"));
     assertEquals(expected,
         String.join(" ", new TreeSet<>(Shares.reaching(List.of(slice), Set.of("a", "b", "c"), unreachable))));
+  }
+
+  @Test
+  void a_broken_path_counts_for_both_ends_unless_this_node_sees_that_it_works() {
+    assertEquals(Map.of("a", Set.of("b", "c"), "b", Set.of("a"), "c", Set.of("a"), "d", Set.of()),
+        Shares.brokenPaths(Map.of("b", Set.of("a"), "d", Set.of("a")), "a", Set.of("c"), Set.of("d")));
   }
 
   private static Node node(String name, String address, String router) {

@@ -105,14 +105,14 @@ class SuccessionTest {
   @Test
   void an_owner_that_reaches_no_endpoint_leaves_the_address_to_its_successor() {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
-    Objects.requireNonNull(agents.get(owner)).avoid(Set.of("" + first));
+    Objects.requireNonNull(agents.get(owner)).follow(Set.of("" + first), Set.of());
     awaitAnnouncer(first);
   }
 
   @Test
   void the_node_with_the_only_endpoint_takes_the_address_when_it_cannot_reach_the_owner() {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
-    Objects.requireNonNull(agents.get(first)).avoid(Set.of("" + owner));
+    Objects.requireNonNull(agents.get(first)).follow(Set.of("" + owner), Set.of());
     awaitAnnouncer(first);
   }
 

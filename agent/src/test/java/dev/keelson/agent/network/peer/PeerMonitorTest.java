@@ -237,7 +237,7 @@ class PeerMonitorTest {
       var last = new AtomicReference<Set<Network>>(Set.of());
       monitors.add(start(PeerMonitor.start(settings, informer, routes.ready(), InstantSource.system(),
           SystemTime.CLOCK, new PeerMonitor.Listener(routes::checkPath, peers -> {
-            var unreachable = peers.podNetworks();
+            var unreachable = peers.silentNetworks();
             if (name.equals("m1") && !unreachable.equals(last.getAndSet(unreachable))) {
               changes.add(unreachable.stream().map(Network::toString).collect(Collectors.toSet()));
             }

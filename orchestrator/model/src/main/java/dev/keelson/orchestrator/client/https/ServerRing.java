@@ -59,6 +59,7 @@ public final class ServerRing implements Transport, AutoCloseable {
 
   private final ReentrantLock checking = new ReentrantLock();
   private final AtomicInteger checks = new AtomicInteger();
+  private final AtomicBoolean isCheckQueued = new AtomicBoolean();
   private final Runnable stopListening;
   private volatile HttpsTransport current;
   private volatile boolean closed;
@@ -176,17 +177,17 @@ public final class ServerRing implements Transport, AutoCloseable {
   }
 
   private void suspect(Predicate<String> url) {
-    var server = current;
-    if (url.test(server.url())) {
-      Thread.ofVirtual().name("server-check").start(() -> checkAfresh(server));
+    if (url.test(current.url()) && !isCheckQueued.getAndSet(true)) {
+      Thread.ofVirtual().name("server-check").start(this::checkAfresh);
     }
   }
 
   /** A check that is under way does not count, because it began before whatever caused the suspicion. */
-  private void checkAfresh(HttpsTransport server) {
+  private void checkAfresh() {
     checking.lock();
     try {
-      var _ = leaveIfDown(server, SUSPECT_PATIENCE);
+      isCheckQueued.set(false);
+      var _ = leaveIfDown(current, SUSPECT_PATIENCE);
     } finally {
       checking.unlock();
     }
