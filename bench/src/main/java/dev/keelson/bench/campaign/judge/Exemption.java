@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Where a rule cannot hold, with the time that applies instead. {@code docs/operate/failures.md} must list each. The
@@ -20,13 +21,13 @@ import java.util.function.Predicate;
 public enum Exemption {
   /** A machine whose processes hang looks like a slow one, so Kubernetes' timing applies. */
   HANG,
-  /** So does one whose disk or runtime hangs, and the scheduler may choose it until that is reported. */
+  /** A node whose disk or runtime hangs looks slow too, and the scheduler may choose it until that is reported. */
   STALL,
   /** A machine that reaches only outside clients cannot tell that from the death of the others. */
   SPLIT,
   /** The new holder of an address does not know the connections of the old one, and resets them. */
   MOVE,
-  /** Only the API tells nodes of pods that have started or stopped. */
+  /** Only the API notifies nodes of pods that have started or stopped. */
   NO_API,
   /** A UDP flow stays with a terminating pod, as a connection does, and moves only when the pod's end is reported. */
   FLOW;
@@ -50,14 +51,15 @@ public enum Exemption {
     var stream = request.stream();
     long from = request.time() - grace;
     long to = request.time() + RequestRule.TIMEOUT;
+    var rounds = near(request, holders);
+    var used = rounds.stream().flatMap(round -> round.machines().stream()).collect(Collectors.toSet());
     return stream.app().flatMap(app -> Arrays.stream(values()).filter(exemption -> switch (exemption) {
       case HANG -> wentToHungPod(request, history);
       case STALL -> false;
-      case SPLIT -> (wasReset(request) || request.detail().contains("refused"))
-          && near(request, holders).stream().anyMatch(round -> isSplit(round, history));
-      case MOVE -> wasReset(request)
-          && near(request, holders).stream().map(Holders::machines).distinct().count() > 1;
-      case NO_API -> views.wereOutdated(stream.client(), app, from, to);
+      case SPLIT -> rounds.stream().anyMatch(round -> isSplit(round, history)
+          && (wasReset(request) || (request.detail().contains("refused") && !covers(round, history))));
+      case MOVE -> wasReset(request) && rounds.stream().map(Holders::machines).distinct().count() > 1;
+      case NO_API -> views.wereOutdated(stream.client(), used, app, from, to);
       case FLOW -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to);
     }).findFirst());
   }
@@ -77,7 +79,8 @@ public enum Exemption {
   /** Clients then go to the side that has announced the address last. */
   private static boolean isSplit(Holders holders, History history) {
     return holders.machines().size() > 1 && history.between(holders.time(), holders.time()).stream()
-        .anyMatch(moment -> holders.machines().stream().anyMatch(moment::isAlone));
+        .anyMatch(moment -> holders.machines().stream()
+            .anyMatch(holder -> moment.isAlone(holder) && moment.connects(Stream.OUTSIDE, holder, false)));
   }
 
   /** It may have, while the node is still Ready. */
@@ -87,7 +90,7 @@ public enum Exemption {
         .anyMatch(fault -> request.stream().app().filter(app -> moment.hosts(fault.machine(), app)).isPresent()));
   }
 
-  /** For a shortage of replicas that has lasted longer than its limit. That applies again when the hang has ended. */
+  /** For a shortage of replicas that has lasted longer than its limit. The limit applies again after a hang. */
   static Optional<Exemption> of(List<Moment> shortage, App app, long limit) {
     long recent = shortage.getFirst().time() - STALL_REPORT;
     if (explains(shortage, app, limit, fault -> fault.kind() == Kind.HANG)) {

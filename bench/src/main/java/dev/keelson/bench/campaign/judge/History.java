@@ -30,11 +30,13 @@ final class History {
     return moments.subMap(first == null ? from : first, true, last == null ? to : last, true).values();
   }
 
-  /** Whether a replica that ran at some point of this time has stopped by its end. */
+  /** Whether a replica that ran at some point of this time has stopped by its end, while its machine went on. */
   boolean hasStopped(App app, long from, long to) {
     var period = List.copyOf(between(from, to));
     return period.stream().flatMap(moment -> moment.census().replicas().stream())
-        .anyMatch(replica -> replica.app() == app && !period.getLast().census().replicas().contains(replica));
+        .anyMatch(replica -> replica.app() == app && !period.getLast().census().replicas().contains(replica)
+            && period.stream().anyMatch(moment -> moment.runs(replica.machine())
+                && !moment.census().replicas().contains(replica)));
   }
 
   boolean contains(long time) {

@@ -42,11 +42,14 @@ final class Views {
     }
   }
 
-  /** Whether the client had to do without news that its requests needed, at some point of this time. */
-  boolean wereOutdated(int client, App app, long from, long to) {
+  /**
+   * Whether the client's node lacked an update of the endpoints at some point of this time.
+   *
+   * @param holders the nodes that an outside client may have used
+   */
+  boolean wereOutdated(int client, Set<Integer> holders, App app, long from, long to) {
     return history.between(from, to).stream().anyMatch(moment -> client != OUTSIDE ? misleads(moment, client, app)
-        : moment.nodes().stream().anyMatch(node -> moment.connects(OUTSIDE, node, false)
-            && (view(moment, node).offline ? isEachOffline(moment) : misleads(moment, node, app))));
+        : isEachOffline(moment) || holders.stream().anyMatch(node -> misleads(moment, node, app)));
   }
 
   /** Then no node announces a load balancer's address. */

@@ -206,6 +206,8 @@ final class JudgeTest {
     assertTrue(scene().moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 22, 26).isExemptFrom(REQUESTS));
     assertTrue(scene().moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 22, 28).breaks(REQUESTS));
     assertTrue(scene().fails(1, "spread-udp", 22, 22).breaks(REQUESTS));
+    assertTrue(scene().fault(Kind.POWER, 3, 20, 60).moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 26, 26)
+        .breaks(REQUESTS));
   }
 
   @Test
