@@ -65,13 +65,13 @@ public final class Causes {
     return message.isEmpty() ? ofConnection(failure) : message;
   }
 
-  /** Puts the words for a cause without a message where its wrapper has printed "null" or the name of its class. */
+  /** Replaces the "null" or the class name that a wrapper has printed for a cause without a message. */
   private static String completed(String text, Throwable failure) {
     return chain(failure).anyMatch(cause -> cause.getMessage() == null)
         ? MISSING.matcher(text).replaceFirst(Matcher.quoteReplacement(ofType(failure))) : text;
   }
 
-  /** The innermost cause with a known type says the most. */
+  /** The innermost cause with a known type is the most specific. */
   private static String ofType(Throwable failure) {
     var causes = chain(failure).toList().reversed();
     var otherwise = has(failure, IOException.class) ? "the connection was closed"

@@ -19,7 +19,7 @@ record Conntrack(Tools tools) {
 
   /**
    * Most entries of a busy node are closed ones. An entry that is half closed, as when a client has given up, would
-   * lead the next connection from the same port to its endpoint.
+   * route the next connection from the same port to its endpoint.
    */
   private static final List<String> OPEN_STATES = List.of("ESTABLISHED", "SYN_SENT", "FIN_WAIT", "CLOSE_WAIT");
 

@@ -71,7 +71,7 @@ final class LeftFlows {
     if (answering == null && (led || own.contains(asked.getAddress()))) {
       answering = nodePorts.get(asked.getPort());
     }
-    // A flow that was led nowhere stays there while the service has no endpoint.
+    // A flow that was not translated stays so while the service has no endpoint.
     return answering != null && !answering.contains(flow.endpoint()) && (led || !answering.isEmpty());
   }
 }

@@ -40,7 +40,7 @@ public final class Reports implements AutoCloseable {
 
   /** What API servers say of a write that others were quicker than, several times in a row. */
   private static final String MODIFIED = "the object has been modified";
-  /** What they say to a node about a pod that is not bound to it. */
+  /** Part of the API server's error for a pod that is bound to another node. */
   private static final String ELSEWHERE = "with spec.nodeName set to itself";
 
   private final ApiClient client;

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class PooledInformers implements Informers {
   private final InformerPool pool;
 
-  /** Each with what ends its telling. */
+  /** For each informer, the tasks that remove its listeners. */
   private final Map<Informer, List<Runnable>> used = new ConcurrentHashMap<>();
 
   PooledInformers(InformerPool pool) {
