@@ -14,15 +14,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads from each machine's /proc what really runs there, whatever the API says. Starts no process on a machine. */
 record Processes(Machines machines) {
   /** The process id, the name that the probe gives itself, and the start time. Z would be a process that has exited. */
   private static final Pattern REPLICA = Pattern.compile("(\\d+) \\(up:(\\w+)\\) [^Z](?: \\S+){18} (\\d+) ");
   private static final String PEER_PORT = ":%04X ".formatted(2380);
+  private static final String AGENT_PORT = ":%04X ".formatted(10250);
 
   Census count() {
     var servers = new ArrayList<Integer>();
+    var agents = new ArrayList<Integer>();
     var replicas = new ArrayList<Replica>();
     long time = CLOCK.millis();
     for (int machine : Machines.ALL) {
@@ -31,15 +34,19 @@ record Processes(Machines machines) {
         // While the machine is off, its number may be that of another process.
         if (Files.readString(root.resolve("etc/hostname")).equals("m" + machine + "\n")) {
           replicas.addAll(replicas(machine, root.resolve("proc")));
-          if (listens(root.resolve("proc/1/net/tcp6")) || listens(root.resolve("proc/1/net/tcp"))) {
+          var sockets = listening(root.resolve("proc/1/net/tcp6")) + listening(root.resolve("proc/1/net/tcp"));
+          if (sockets.contains(PEER_PORT)) {
             servers.add(machine);
+          }
+          if (sockets.contains(AGENT_PORT)) {
+            agents.add(machine);
           }
         }
       } catch (IOException | UncheckedIOException | DirectoryIteratorException _) {
         // The machine is off.
       }
     }
-    return new Census(time, servers, replicas);
+    return new Census(time, servers, agents, replicas);
   }
 
   private static List<Replica> replicas(int machine, Path proc) throws IOException {
@@ -60,12 +67,12 @@ record Processes(Machines machines) {
   }
 
   /** Listening sockets have the state 0A, and come first. */
-  private static boolean listens(Path table) throws IOException {
+  private static String listening(Path table) throws IOException {
     if (!Files.exists(table)) {
-      return false;
+      return "";
     }
     try (var lines = Files.lines(table)) {
-      return lines.skip(1).takeWhile(line -> line.contains(" 0A ")).anyMatch(line -> line.contains(PEER_PORT));
+      return lines.skip(1).takeWhile(line -> line.contains(" 0A ")).collect(Collectors.joining());
     }
   }
 }

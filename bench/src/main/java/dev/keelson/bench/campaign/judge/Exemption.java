@@ -29,6 +29,8 @@ public enum Exemption {
   MOVE,
   /** Only the API notifies nodes of pods that have started or stopped. */
   NO_API,
+  /** A node's rules and addresses stay as they are while an upgrade restarts its agent. */
+  UPGRADE,
   /** A UDP flow stays with a terminating pod, as a connection does, and moves only when the pod's end is reported. */
   FLOW;
 
@@ -60,8 +62,17 @@ public enum Exemption {
           && (wasReset(request) || (request.detail().contains("refused") && !covers(round, history))));
       case MOVE -> wasReset(request) && rounds.stream().map(Holders::machines).distinct().count() > 1;
       case NO_API -> views.wereOutdated(stream.client(), used, app, from, to);
+      case UPGRADE -> history.between(from, to).stream().anyMatch(moment -> missesFault(moment, stream.client()));
       case FLOW -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to);
     }).findFirst());
+  }
+
+  /** Whether there is a fault to which the client's node cannot react. Any node may be needed for an outside client. */
+  private static boolean missesFault(Moment moment, int client) {
+    return moment.has(0, Kind.UPGRADE)
+        && moment.faults().stream().anyMatch(fault -> fault.kind().scope != Kind.Scope.OPERATION)
+        && moment.nodes().stream().filter(node -> client == Stream.OUTSIDE || client == node)
+            .anyMatch(node -> moment.runs(node) && !moment.census().agents().contains(node));
   }
 
   private static boolean wasReset(Request request) {

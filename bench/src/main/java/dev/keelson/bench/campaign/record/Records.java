@@ -36,12 +36,14 @@ public record Records(
    * The processes on the machines, as their kernels list them.
    *
    * @param servers the machines on which a server or witness listens
+   * @param agents those on which an agent has completed its start
    */
-  public record Census(long time, List<Integer> servers, List<Replica> replicas) {
+  public record Census(long time, List<Integer> servers, List<Integer> agents, List<Replica> replicas) {
     static Census parse(String[] words) {
       var rest = Arrays.stream(words).skip(1).toList();
       return new Census(Long.parseLong(words[0]),
-          rest.stream().filter(word -> !word.contains(":")).map(Integer::valueOf).toList(),
+          rest.stream().filter(word -> word.matches("\\d")).map(Integer::valueOf).toList(),
+          rest.stream().filter(word -> word.matches("a\\d")).map(word -> Integer.valueOf(word.substring(1))).toList(),
           rest.stream().filter(word -> word.contains(":")).map(word -> word.split(":", -1))
               .map(parts -> new Replica(App.named(parts[0]), Integer.parseInt(parts[1]), parts[2])).toList());
     }
@@ -49,6 +51,7 @@ public record Records(
     public String line() {
       var line = new StringBuilder().append(time);
       servers.forEach(server -> line.append(' ').append(server));
+      agents.forEach(agent -> line.append(" a").append(agent));
       replicas.forEach(it -> line.append(" %s:%d:%s".formatted(it.app.word(), it.machine, it.process)));
       return line.toString();
     }

@@ -24,6 +24,7 @@ import dev.keelson.bench.campaign.record.Records.Holders;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -199,6 +200,15 @@ final class JudgeTest {
   void a_dead_machine_is_avoided_without_a_majority() {
     assertTrue(scene().fault(Kind.DISK_FREEZE, 2, 10, 40).fault(Kind.POWER, 3, 10, 40).moves(SPREAD, 10, 1, 42)
         .fails(1, "spread", 10, 20).breaks(REQUESTS));
+  }
+
+  @Test
+  void a_node_reacts_to_no_fault_while_an_upgrade_restarts_its_agent() {
+    Supplier<Scene> upgrade = () -> scene().fault(Kind.UPGRADE, 0, 5, 90).agentDown(1, 8, 20);
+    assertTrue(upgrade.get().fault(Kind.ISOLATE, 3, 10, 40).fails(1, "spread", 10, 24).isExemptFrom(REQUESTS));
+    assertTrue(upgrade.get().fault(Kind.ISOLATE, 3, 10, 40).fails(1, "spread", 10, 26).breaks(REQUESTS));
+    assertTrue(upgrade.get().fault(Kind.ISOLATE, 3, 10, 40).fails(2, "spread", 10, 20).breaks(REQUESTS));
+    assertTrue(upgrade.get().fails(1, "spread", 10, 10).breaks(REQUESTS), "the restart alone costs nothing");
   }
 
   @Test

@@ -46,7 +46,7 @@ final class Scene {
   Scene(boolean witness) {
     this.witness = witness;
     for (long time = -10_000; time <= millis(END); time += Judge.CENSUS_MILLIS) {
-      censuses.add(new Census(time, List.of(1, 2, 3), List.of()));
+      censuses.add(new Census(time, List.of(1, 2, 3), Records.nodes(witness), List.of()));
       for (var stream : Stream.all(Records.nodes(witness))) {
         requests.add(new Request(time, stream, true, "m1"));
       }
@@ -97,7 +97,15 @@ final class Scene {
 
   Scene serverDown(int machine, double from, double to) {
     censuses.replaceAll(it -> it.time() < millis(from) || it.time() > millis(to) ? it
-        : new Census(it.time(), it.servers().stream().filter(server -> server != machine).toList(), List.of()));
+        : new Census(it.time(), it.servers().stream().filter(server -> server != machine).toList(), it.agents(),
+            List.of()));
+    return this;
+  }
+
+  Scene agentDown(int machine, double from, double to) {
+    censuses.replaceAll(it -> it.time() < millis(from) || it.time() > millis(to) ? it
+        : new Census(it.time(), it.servers(), it.agents().stream().filter(agent -> agent != machine).toList(),
+            List.of()));
     return this;
   }
 
@@ -120,7 +128,7 @@ final class Scene {
     for (var census : censuses) {
       var replicas = lives.stream().filter(it -> millis(it.from) <= census.time() && census.time() <= millis(it.to))
           .map(Life::replica).toList();
-      counted.add(new Census(census.time(), census.servers(), replicas));
+      counted.add(new Census(census.time(), census.servers(), census.agents(), replicas));
       replicas.stream().filter(it -> it.app() == App.FENCED)
           .forEach(it -> written.add(new Append(census.time(), it.machine(), it.process())));
     }
