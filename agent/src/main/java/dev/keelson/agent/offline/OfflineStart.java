@@ -28,6 +28,7 @@ public final class OfflineStart implements AutoCloseable {
   private final Replay replay = new Replay();
   private final Optional<StateWriter> writer;
   private final Thread probe;
+  private final CompletableFuture<Void> responded = new CompletableFuture<>();
 
   private OfflineStart(Optional<StateFile> file, String nodeName, ApiClient api) {
     this.saved = new SavedObjects(nodeName);
@@ -107,6 +108,7 @@ public final class OfflineStart implements AutoCloseable {
       return false;
     }
     replay.stayOnline();
+    responded.complete(null);
     return true;
   }
 
@@ -146,6 +148,11 @@ public final class OfflineStart implements AutoCloseable {
   public synchronized void end() {
     saved.remove(SavedKey.OFFLINE);
     replay.goOnline();
+  }
+
+  /** Completes within half a second after a server has become available, if there is a saved state. */
+  public CompletableFuture<Void> responded() {
+    return responded;
   }
 
   /** Completes when no informer holds saved objects, or ever will. Until then, the list of pods is incomplete. */

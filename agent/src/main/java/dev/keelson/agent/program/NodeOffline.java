@@ -80,6 +80,7 @@ final class NodeOffline {
     }
     LOG.info("No API server is reachable; {}", summary.get());
     reports.inherited().forEach(reports::offer); // now, or they would replace newer ones
+    var _ = start.responded().thenRun(heartbeats::reportNow); // their own retries are seconds apart by then
     var since = ForwardClock.SYSTEM.instant();
     var thread = Worker.thread("reconnection", () -> {
       try {

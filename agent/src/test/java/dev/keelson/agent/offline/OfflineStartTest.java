@@ -209,9 +209,11 @@ final class OfflineStartTest {
       start.reported(WEB, new Report("web", status("10.1.0.9", "True"), false));
       assertEquals("update web", changes.take());
       assertFalse(start.current().isDone());
+      assertFalse(start.responded().isDone());
 
       cluster.remove(ResourceTypes.PODS, new ObjectKey("default", "old"));
       reachable = true;
+      start.responded().join();
       start.end();
       start.current().join();
       assertEquals(List.of("add db", "update web", "delete old"), List.copyOf(changes));
