@@ -188,12 +188,10 @@ public final class BalancerAddresses implements AutoCloseable {
       var present = device.present();
       if (!wanted.isEmpty() || !present.isEmpty()) {
         guard(wanted); // before traffic for the addresses arrives
-        for (var address : present) {
-          if (!wanted.contains(address)) {
-            device.remove(address);
-            LOG.info("Stopped announcing load balancer IP {}", address);
-            handBack(address);
-          }
+        var former = present.stream().filter(address -> !wanted.contains(address)).toList();
+        for (var address : former) {
+          device.remove(address);
+          LOG.info("Stopped announcing load balancer IP {}", address);
         }
         var announced = new TreeMap<String, Service>();
         for (var each : owners.entrySet()) {
@@ -203,6 +201,9 @@ public final class BalancerAddresses implements AutoCloseable {
         }
         if (!announced.isEmpty()) {
           announce(announced, known.isPresent() ? known : readCard());
+        }
+        if (card.isPresent()) {
+          new HandBack(card.get(), settings.tools(), wire).announce(former, probe::holder);
         }
         if (wanted.isEmpty()) { // so that nothing is left when the load balancer is turned off
           device.delete();
@@ -239,18 +240,6 @@ public final class BalancerAddresses implements AutoCloseable {
         : Optional.of(Neighbours.of(card.get(), Family.of(settings.nodeAddress()), settings.tools()));
     probe.use(neighbours);
     return neighbours;
-  }
-
-  /** An owner that was cut off has not noticed it, and would announce its address again only much later. */
-  private void handBack(String address) {
-    var holder = probe.holder(address);
-    try {
-      if (holder.isPresent() && card.isPresent()) {
-        wire.send(card.get().device(), Announcement.onBehalf(holder.get(), address, card.get().address()));
-      }
-    } catch (IOException failed) {
-      LOG.debug("Failed to announce the owner of load balancer IP {}: {}", address, failed.getMessage());
-    }
   }
 
   /** Returns whether the kernel took the address. */

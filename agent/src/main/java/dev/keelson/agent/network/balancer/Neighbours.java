@@ -2,16 +2,13 @@ package dev.keelson.agent.network.balancer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.agent.linux.NeighbourSocket;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,9 +20,6 @@ import java.util.stream.Stream;
 record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ADDRESSES_MAX = 8;
-  private static final Duration POLL = Duration.ofMillis(5);
-  private static final int POLLS_PER_ATTEMPT = 12;
-  private static final int ATTEMPTS = 4;
 
   Neighbours {
     addresses = List.copyOf(addresses);
@@ -46,23 +40,6 @@ record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
 
   /** Whether this node receives from any other machine, or has nobody to ask. Blocks for a quarter of a second. */
   boolean anyResponds() throws IOException, InterruptedException {
-    var requests = addresses.stream().flatMap(each -> Solicitation.of(card, each, Optional.empty()).stream()).toList();
-    if (requests.isEmpty()) {
-      return true;
-    }
-    var frames = Solicitation.replies(Family.of(addresses.getFirst()));
-    try (var socket = tools.inside(() -> NeighbourSocket.open(card.device(), frames))) {
-      for (int poll = 0; poll < ATTEMPTS * POLLS_PER_ATTEMPT; poll++) {
-        for (var request : poll % POLLS_PER_ATTEMPT == 0 ? requests : List.<byte[]>of()) {
-          socket.send(request);
-        }
-        Thread.sleep(POLL);
-        if (socket.receive().flatMap(Solicitation::reply).filter(reply -> !reply.card().equals(card.address()))
-            .isPresent()) {
-          return true;
-        }
-      }
-      return false;
-    }
+    return new AddressQuery(card, tools).ask(addresses, 1).map(replies -> !replies.isEmpty()).orElse(true);
   }
 }

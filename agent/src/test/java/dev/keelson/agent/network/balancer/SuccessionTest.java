@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,12 +39,14 @@ class SuccessionTest {
 
   /** A successor has probed more than twice as often as it takes to stand in. */
   private static final int PROBES = 2 * Standby.MISSES + 2;
+  private static final int ARP_SENDER = 22;
 
   private final MemoryApi api = new MemoryApi();
   private final TestNetwork network = new TestNetwork();
   private final List<AutoCloseable> open = new ArrayList<>(List.of(network));
   private final Map<Integer, BalancerAddresses> agents = new HashMap<>();
   private final Set<Integer> announcers = ConcurrentHashMap.newKeySet();
+  private final Set<String> announced = ConcurrentHashMap.newKeySet();
   private volatile Instant now = Instant.EPOCH;
   private int owner;
   private int first;
@@ -60,7 +63,7 @@ class SuccessionTest {
       var tools = network.machine(i).tools();
       tools.run("ip", "route", "replace", "default", "via", "10.99.0.4");
       agents.put(i, keep(BalancerAddresses.start(new BalancerSettings("" + i, "10.99.0." + i, tools), services, nodes,
-          completedFuture(null), (_, _) -> announcers.add(i), () -> now, new SampleReporter().reporter())));
+          completedFuture(null), (_, frame) -> note(i, frame), () -> now, new SampleReporter().reporter())));
     }
     var line = Shares.line(ADDRESS, Service.create(), List.of(), Set.of("1", "2", "3"));
     owner = Integer.parseInt(line.get(0));
@@ -114,6 +117,26 @@ class SuccessionTest {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
     Objects.requireNonNull(agents.get(first)).follow(Set.of("" + owner), Set.of());
     awaitAnnouncer(first);
+  }
+
+  /** The owner's view never changes here, so only the other node can correct the clients. */
+  @Test
+  void a_node_that_leaves_the_line_of_an_address_points_the_clients_to_its_holder() throws Exception {
+    var agent = Objects.requireNonNull(agents.get(first));
+    var ownersCard = agent.probedHolder(ADDRESS).orElseThrow();
+    new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
+    agent.follow(Set.of("" + owner), Set.of());
+    awaitAnnouncer(first);
+
+    new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + owner + "'").put(api);
+    while (!announced.contains(first + " for " + ownersCard)) {
+      LockSupport.parkNanos(50_000_000);
+    }
+  }
+
+  private void note(int machine, byte[] arp) {
+    announcers.add(machine);
+    announced.add(machine + " for " + HexFormat.ofDelimiter(":").formatHex(arp, ARP_SENDER, ARP_SENDER + 6));
   }
 
   private <T extends AutoCloseable> T keep(T part) {

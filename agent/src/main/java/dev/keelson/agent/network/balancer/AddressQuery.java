@@ -1,0 +1,50 @@
+package dev.keelson.agent.network.balancer;
+
+import dev.keelson.agent.linux.NeighbourSocket;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Asks a card's network once which other cards have some addresses. Blocks for up to a quarter of a second. */
+record AddressQuery(Device.Card card, Tools tools) {
+  private static final Duration POLL = Duration.ofMillis(5);
+  private static final int POLLS_PER_ATTEMPT = 12;
+  private static final int ATTEMPTS = 4;
+  private static final int FRAMES_PER_POLL = 500;
+
+  /**
+   * The card of each address that has replied. Empty if no request could be made.
+   *
+   * @param addresses of one family
+   * @param enough it returns as soon as so many have replied
+   */
+  Optional<Map<InetAddress, String>> ask(List<InetAddress> addresses, int enough)
+      throws IOException, InterruptedException {
+    var requests = addresses.stream().flatMap(each -> Solicitation.of(card, each, Optional.empty()).stream()).toList();
+    if (requests.isEmpty()) {
+      return Optional.empty();
+    }
+    var holders = new HashMap<InetAddress, String>();
+    var frames = Solicitation.replies(Family.of(addresses.getFirst()));
+    try (var socket = tools.inside(() -> NeighbourSocket.open(card.device(), frames))) {
+      for (int poll = 0; poll < ATTEMPTS * POLLS_PER_ATTEMPT && holders.size() < enough; poll++) {
+        for (var request : poll % POLLS_PER_ATTEMPT == 0 ? requests : List.<byte[]>of()) {
+          socket.send(request);
+        }
+        Thread.sleep(POLL);
+        Stream.generate(socket::receive).takeWhile(Optional::isPresent).limit(FRAMES_PER_POLL)
+            .flatMap(frame -> frame.flatMap(Solicitation::reply).stream())
+            .filter(reply -> !reply.card().equals(card.address()) && addresses.contains(reply.address()))
+            .forEach(reply -> holders.put(reply.address(), reply.card()));
+      }
+    }
+    return Optional.of(holders);
+  }
+}
