@@ -58,8 +58,7 @@ public enum Exemption {
     return stream.app().flatMap(app -> Arrays.stream(values()).filter(exemption -> switch (exemption) {
       case HANG -> wentToHungPod(request, history);
       case STALL -> false;
-      case SPLIT -> rounds.stream().anyMatch(round -> isSplit(round, history)
-          && (wasReset(request) || (request.detail().contains("refused") && !covers(round, history))));
+      case SPLIT -> rounds.stream().anyMatch(round -> wasSplit(request, round, history));
       case MOVE -> wasReset(request) && rounds.stream().map(Holders::machines).distinct().count() > 1;
       case NO_API -> views.wereOutdated(stream.client(), used, app, from, to);
       case UPGRADE -> history.between(from, to).stream().anyMatch(moment -> missesFault(moment, stream.client()));
@@ -87,11 +86,13 @@ public enum Exemption {
         && stream.app().equals(Optional.ofNullable(BALANCED.get(holders.address())))).toList();
   }
 
-  /** Clients then go to the side that has announced the address last. */
-  private static boolean isSplit(Holders holders, History history) {
-    return holders.machines().size() > 1 && history.between(holders.time(), holders.time()).stream()
-        .anyMatch(moment -> holders.machines().stream()
-            .anyMatch(holder -> moment.isAlone(holder) && moment.connects(Stream.OUTSIDE, holder, false)));
+  /** Clients go to the side that has announced the address last. It resets them, or has no endpoint yet. */
+  private static boolean wasSplit(Request request, Holders holders, History history) {
+    return history.between(holders.time(), holders.time()).stream()
+        .filter(moment -> moment.nodes().stream()
+            .anyMatch(node -> moment.isAlone(node) && moment.connects(Stream.OUTSIDE, node, false)))
+        .anyMatch(moment -> wasReset(request) ? holders.machines().size() > 1
+            : request.detail().contains("refused") && !haveEndpoints(holders, moment));
   }
 
   /** It may have, while the node is still Ready. */
@@ -122,10 +123,12 @@ public enum Exemption {
 
   /** Whether one holder reaches no other node, and each has an endpoint on its side. */
   static boolean covers(Holders holders, History history) {
-    var app = BALANCED.get(holders.address());
-    return app != null && history.between(holders.time(), holders.time()).stream()
-        .anyMatch(moment -> holders.machines().stream().anyMatch(moment::isAlone)
-            && holders.machines().stream().allMatch(holder -> moment.census().replicas().stream()
-                .anyMatch(replica -> replica.app() == app && moment.reaches(holder, replica))));
+    return history.between(holders.time(), holders.time()).stream()
+        .anyMatch(moment -> holders.machines().stream().anyMatch(moment::isAlone) && haveEndpoints(holders, moment));
+  }
+
+  private static boolean haveEndpoints(Holders holders, Moment moment) {
+    return holders.machines().stream().allMatch(holder -> moment.census().replicas().stream()
+        .anyMatch(replica -> replica.app() == BALANCED.get(holders.address()) && moment.reaches(holder, replica)));
   }
 }
