@@ -30,6 +30,12 @@ final class NextStep {
         plan.in(State.STAGED).stream().limit(1), plan.in(State.OFF).stream()).flatMap(steps -> steps).toList();
   }
 
+  /** The plan with the present ids of its members. A server that repairs its data joins again under a new one. */
+  static Upgrade afterRepairs(Upgrade plan, Quorum quorum) {
+    return plan.with(plan.steps().stream().map(step -> new Step(quorum.successor(step.machine()).orElse(step.machine()),
+        step.from(), step.state(), step.sha256(), step.note())).toList(), plan.waitingFor());
+  }
+
   /** @param unchanged for how long the plan has been as it is */
   static Upgrade advance(Upgrade plan, List<Observation> observations, Quorum quorum, Duration unchanged) {
     var byMachine = observations.stream().collect(Collectors.toMap(Observation::machine, seen -> seen));

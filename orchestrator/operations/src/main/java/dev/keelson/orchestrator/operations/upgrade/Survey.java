@@ -91,8 +91,9 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
       boolean notify = step.state().isActive() && (!installing || quorum.obstacle(machine).isEmpty());
       var seen = machine.role() == Role.NODE
           ? client.find(Node.TYPE, ObjectKey.of(machine.name())).map(node -> agent(node, notify, installing))
-          : quorum.members().stream().filter(each -> each.member().id().equals(machine.member())).findFirst()
-              .map(each -> member(machine, each, notify));
+          : quorum.find(machine).map(each -> member(machine, each, notify))
+              .or(() -> Optional.of(Observation.off(machine, step.from(), "it may be joining again"))
+                  .filter(_ -> quorum.hasLearner()));
       return seen.orElseGet(() -> Observation.without(machine, Presence.REMOVED, step.from()));
     });
   }

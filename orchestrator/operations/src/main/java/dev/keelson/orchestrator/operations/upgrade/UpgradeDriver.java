@@ -56,12 +56,12 @@ final class UpgradeDriver {
 
   private void advance(Upgrade plan, Duration unchanged) {
     syncCatalog();
-    var due = NextStep.due(plan);
-    var quorum = new Quorum(
-        due.stream().allMatch(step -> step.machine().role() == Role.NODE) ? List.of() : survey.members());
-    var next = NextStep.advance(plan, survey.poll(due, quorum), quorum, unchanged);
+    var quorum = new Quorum(NextStep.due(plan).stream().allMatch(step -> step.machine().role() == Role.NODE)
+        ? List.of() : survey.members());
+    var current = NextStep.afterRepairs(plan, quorum);
+    var next = NextStep.advance(current, survey.poll(NextStep.due(current), quorum), quorum, unchanged);
     if (!next.equals(plan) && stored.replace(plan, next)) {
-      events.advanced(plan, next);
+      events.advanced(current, next);
     }
   }
 

@@ -30,6 +30,7 @@ final class ModelCluster {
   final Set<String> off = new HashSet<>();
   final Set<String> earlier = new HashSet<>();
   final Set<String> removed = new HashSet<>();
+  final Set<String> repaired = new HashSet<>();
   final Set<String> switchedOff = new HashSet<>();
   final Map<String, Facts.State> failsAfter = new HashMap<>();
   final Map<String, Facts> facts = new LinkedHashMap<>();
@@ -69,7 +70,7 @@ final class ModelCluster {
   }
 
   Upgrade turn(Duration unchanged) {
-    var plan = last.orElseThrow();
+    var plan = NextStep.afterRepairs(last.orElseThrow(), new Quorum(members()));
     var due = NextStep.due(plan).stream().map(Step::machine).toList();
     due.stream().filter(machine -> !off.contains(machine.name()))
         .forEach(machine -> plan.orderFor(machine::equals).ifPresent(order -> follow(machine.name(), order)));
@@ -101,7 +102,7 @@ final class ModelCluster {
 
   private Observation observe(String name) {
     var machine = name.startsWith("n") ? Machine.node(name)
-        : new Machine(name, name.startsWith("w") ? Role.WITNESS : Role.SERVER, name);
+        : new Machine(name, name.startsWith("w") ? Role.WITNESS : Role.SERVER, id(name));
     if (earlier.contains(name) || removed.contains(name)) {
       return Observation.without(machine, earlier.contains(name) ? Presence.EARLIER : Presence.REMOVED, "0.1.0");
     }
@@ -110,10 +111,14 @@ final class ModelCluster {
         new Facts(name, now.installed(), "", switchedOff.contains(name), now.orderId(), now.state(), now.message()));
   }
 
+  private String id(String name) {
+    return repaired.contains(name) ? name + "-again" : name;
+  }
+
   private List<MemberHealth> members() {
     var status = RecordJson.write(Map.of("quorum", true));
     facts.keySet().stream().filter(name -> !name.startsWith("n")).forEach(name -> {
-      var entry = status.withArrayProperty("members").addObject().put("id", name).put("name", name)
+      var entry = status.withArrayProperty("members").addObject().put("id", id(name)).put("name", name)
           .put("witness", name.startsWith("w"));
       if (!off.contains(name)) {
         entry.putObject("report").put("version", "2").put("format", format).put("newestFormat", newestFormat);

@@ -37,6 +37,14 @@ final class UpgradePlanTest {
   }
 
   @Test
+  void a_server_that_has_joined_again_after_a_repair_is_upgraded_too() {
+    cluster.start(AMD, ARM);
+    cluster.repaired.add("s2");
+    assertEquals(Phase.COMPLETE, cluster.settle().phase());
+    assertEquals(List.of("w", "s1", "s2", "n1", "n-arm"), cluster.installations);
+  }
+
+  @Test
   void unfit_packages_are_refused() {
     refuses(cluster, "no package for n-arm (arm64, .deb)", AMD);
     refuses(new ModelCluster("s1"), "no machine has the architecture arm64", ModelCluster.deb("2", "arm64", 1));
