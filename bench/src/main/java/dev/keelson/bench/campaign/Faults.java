@@ -24,7 +24,7 @@ final class Faults {
       fallocate -l $(df -B1 --output=avail /var/tmp | tail -n 1) /var/tmp/ballast || true
       cat /dev/zero >/var/tmp/ballast-rest || true
       (($(df -BM --output=avail /var/tmp | tr -dc 0-9) < 32))""";
-  /** A repair ends when the new member votes. Until then, the others are no majority without each other. */
+  /** Counts finished repairs. Until the repaired server votes again, the cluster cannot spare another one. */
   private static final String PROMOTIONS = "grep -ac 'Promoted to a voting' /mnt/records/$HOSTNAME.journal || true";
   private static final String DAMAGE = """
       systemctl stop --no-block keelson-server

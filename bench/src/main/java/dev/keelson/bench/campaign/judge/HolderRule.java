@@ -28,7 +28,7 @@ final class HolderRule {
         long from = run.getFirst().time();
         var last = run.getLast();
         if (last.time() - from > limits.holders()) {
-          var others = run.stream().filter(holders -> !Exemption.covers(holders, history)).toList();
+          var others = run.stream().filter(holders -> !isSplit(holders, history)).toList();
           boolean isExempt = Runs.of(others, Holders::time, GAP).stream()
               .allMatch(part -> part.getLast().time() - part.getFirst().time() <= limits.holders());
           found.add(new Violation(Rule.TWO_HOLDERS, from, last.time(), "the machines %s responded for %s for %s"
@@ -38,5 +38,16 @@ final class HolderRule {
       }
     }
     return found;
+  }
+
+  /** Whether one holder reaches no other node, and each has an endpoint on its side. */
+  private static boolean isSplit(Holders holders, History history) {
+    return history.between(holders.time(), holders.time()).stream()
+        .anyMatch(moment -> holders.machines().stream().anyMatch(moment::isAlone) && haveEndpoints(holders, moment));
+  }
+
+  static boolean haveEndpoints(Holders holders, Moment moment) {
+    return holders.machines().stream().allMatch(holder -> moment.census().replicas().stream()
+        .anyMatch(replica -> holders.app().equals(Optional.of(replica.app())) && moment.reaches(holder, replica)));
   }
 }

@@ -24,7 +24,7 @@ final class ReplacementRule {
         if (last.time() - from > limit) {
           found.add(new Violation(Rule.REPLACEMENT, from, last.time(), "%s had %d of %d reachable replicas for %s"
               .formatted(app.word(), reachable(last, app), app.replicas, seconds(last.time() - from)),
-              Exemption.of(shortage, app, limit)));
+              ShortageExemptions.of(shortage, app, limit)));
         }
       }
     }

@@ -46,7 +46,8 @@ final class RequestRule {
     for (var stream : Stream.all(Records.nodes(records.witness()))) {
       var requests = records.requests().stream().filter(request -> request.stream().equals(stream)).toList();
       unexcused(stream, requests).stream()
-          .collect(groupingBy(request -> Exemption.of(request, grace(stream), history, views, records.holders())))
+          .collect(groupingBy(request ->
+              RequestExemptions.of(request, grace(stream), history, views, records.holders())))
           .forEach((exemption, failures) -> Runs.of(failures, Request::time, GAP)
               .forEach(run -> found.add(describe(run, requests, exemption))));
     }

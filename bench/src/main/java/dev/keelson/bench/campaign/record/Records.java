@@ -2,6 +2,8 @@ package dev.keelson.bench.campaign.record;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** All observations of one campaign. Each list is ordered by time. */
@@ -83,6 +85,13 @@ public record Records(
 
   /** The machines that responded to one ARP request from outside. */
   public record Holders(long time, String address, List<Integer> machines) {
+    private static final Map<String, App> BALANCED = Map.of("10.0.0.200", App.SPREAD, "10.0.0.201", App.SINGLE);
+
+    /** Empty for the API's address. */
+    public Optional<App> app() {
+      return Optional.ofNullable(BALANCED.get(address));
+    }
+
     static Holders parse(String[] words) {
       return new Holders(Long.parseLong(words[0]), words[1],
           Arrays.stream(words).skip(2).map(Integer::valueOf).sorted().toList());

@@ -1,0 +1,84 @@
+package dev.keelson.bench.campaign.judge;
+
+import dev.keelson.bench.campaign.plan.Kind;
+import dev.keelson.bench.campaign.record.Records.Holders;
+import dev.keelson.bench.campaign.record.Records.Request;
+import dev.keelson.bench.campaign.record.Stream;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the exemption for a request that has failed against {@link RequestRule}. */
+final class RequestExemptions {
+  private static final long HUNG_ENDPOINT = 55_000;
+  /** A replica leaves the census at its SIGTERM, but serves for this much longer. */
+  private static final long LAME_DUCK = 2_000;
+  private static final long NEAR_MOVE = 2_000;
+
+  private RequestExemptions() {}
+
+  static Optional<Exemption> of(Request request, long grace, History history, Views views, List<Holders> holders) {
+    var stream = request.stream();
+    long from = request.time() - grace;
+    long to = request.time() + RequestRule.TIMEOUT;
+    var rounds = near(request, holders);
+    var used = rounds.stream().flatMap(round -> round.machines().stream()).collect(Collectors.toSet());
+    if (stream.app().isEmpty()) {
+      return Optional.empty();
+    }
+    var app = stream.app().get();
+    if (wentToHungPod(request, history)) {
+      return Optional.of(Exemption.HANG);
+    }
+    if (rounds.stream().anyMatch(round -> wasSplit(request, round, history))) {
+      return Optional.of(Exemption.SPLIT);
+    }
+    if (wasReset(request) && rounds.stream().map(Holders::machines).distinct().count() > 1) {
+      return Optional.of(Exemption.MOVE);
+    }
+    if (views.wereOutdated(stream.client(), used, app, from, to)) {
+      return Optional.of(Exemption.NO_API);
+    }
+    if (history.between(from, to).stream().anyMatch(moment -> missesFault(moment, stream.client()))) {
+      return Optional.of(Exemption.UPGRADE);
+    }
+    return Optional.of(Exemption.FLOW)
+        .filter(_ -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to));
+  }
+
+  /** Whether there is a fault to which the client's node cannot react. Any node may be needed for an outside client. */
+  private static boolean missesFault(Moment moment, int client) {
+    return moment.has(0, Kind.UPGRADE)
+        && moment.faults().stream().anyMatch(fault -> fault.kind().scope != Kind.Scope.OPERATION)
+        && moment.nodes().stream().filter(node -> client == Stream.OUTSIDE || client == node)
+            .anyMatch(node -> moment.runs(node) && !moment.census().agents().contains(node));
+  }
+
+  private static boolean wasReset(Request request) {
+    return request.stream().isKept() && request.detail().contains("reset");
+  }
+
+  /** Who held the address of an outside request at about its time. */
+  private static List<Holders> near(Request request, List<Holders> all) {
+    var stream = request.stream();
+    return all.stream().filter(holders -> stream.client() == Stream.OUTSIDE
+        && Math.abs(holders.time() - request.time()) <= NEAR_MOVE
+        && stream.app().equals(holders.app())).toList();
+  }
+
+  /** Clients go to the side that has announced the address last. It resets them, or has no endpoint yet. */
+  private static boolean wasSplit(Request request, Holders holders, History history) {
+    return history.between(holders.time(), holders.time()).stream()
+        .filter(moment -> moment.nodes().stream()
+            .anyMatch(node -> moment.isAlone(node) && moment.connects(Stream.OUTSIDE, node, false)))
+        .anyMatch(moment -> wasReset(request) ? holders.machines().size() > 1
+            : request.detail().contains("refused") && !HolderRule.haveEndpoints(holders, moment));
+  }
+
+  /** It may have, while the node is still Ready. */
+  private static boolean wentToHungPod(Request request, History history) {
+    return history.between(request.time(), request.time()).stream().anyMatch(moment -> moment.faults().stream()
+        .filter(fault -> fault.kind() == Kind.HANG && request.time() <= fault.injected() + HUNG_ENDPOINT)
+        .anyMatch(fault -> request.stream().app().filter(app -> moment.hosts(fault.machine(), app)).isPresent()));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.keelson.bench.campaign.judge;
+
+import dev.keelson.bench.campaign.plan.Kind;
+import dev.keelson.bench.campaign.record.App;
+import dev.keelson.bench.campaign.record.Span;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Finds the exemption for a shortage of replicas that has lasted longer than {@link ReplacementRule} allows. */
+final class ShortageExemptions {
+  private static final long HUNG_STATELESS = 350_000;
+  /** If the scheduler has chosen the hung node, that must be fenced too. */
+  private static final long SECOND_FENCING = 35_000;
+  private static final long STALL_REPORT = 25_000;
+
+  private ShortageExemptions() {}
+
+  /** The limit applies again after a hang. */
+  static Optional<Exemption> of(List<Moment> shortage, App app, long limit) {
+    long recent = shortage.getFirst().time() - STALL_REPORT;
+    if (explains(shortage, app, limit, fault -> fault.kind() == Kind.HANG)) {
+      return Optional.of(Exemption.HANG);
+    }
+    return Optional.of(Exemption.STALL).filter(_ -> explains(shortage, app, limit,
+        fault -> fault.injected() >= recent
+            && (fault.kind() == Kind.DISK_FREEZE || fault.kind() == Kind.RUNTIME_FREEZE)));
+  }
+
+  private static boolean explains(List<Moment> shortage, App app, long limit, Predicate<Span> hangs) {
+    long begin = shortage.getFirst().time();
+    long end = shortage.getLast().time();
+    var hung = shortage.stream().filter(moment -> moment.faults().stream().filter(hangs).map(Span::machine)
+        .anyMatch(node -> moment.nodes().contains(node) && !(app == App.FENCED && moment.hosts(node, app)))).toList();
+    return !hung.isEmpty() && hung.getFirst().time() - begin <= limit && end - hung.getLast().time() <= limit
+        && end - begin <= (app == App.FENCED ? limit + SECOND_FENCING : HUNG_STATELESS);
+  }
+}
