@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ final class SavedReferences {
           (type, name) -> keys.add(new SavedKey(type.kind(), pod.namespace(), name));
       PodReferences.configMaps(pod.spec()).forEach(name -> add.accept(ResourceTypes.CONFIG_MAPS, name));
       PodReferences.secrets(pod.spec()).forEach(name -> add.accept(ResourceTypes.SECRETS, name));
-      StartPlan.claims(pod).forEach(claim -> add.accept(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim.name()));
+      VolumeClaims.usedBy(pod).forEach(claim -> add.accept(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim.name()));
       pod.spec().runtimeClassName().ifPresent(name -> keys.add(new SavedKey(RuntimeClass.TYPE.kind(), "", name)));
       keys.add(SavedKey.tokensOf(pod.uid()));
     }

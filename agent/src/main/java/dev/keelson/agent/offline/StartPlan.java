@@ -41,7 +41,8 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
     var withheld = new TreeMap<ObjectKey, String>();
     pods.stream().filter(pod -> !MirrorPods.isMirror(pod) && !PodPhases.isEnded(pod)).forEach(pod -> objection(pod)
         .or(() -> pod.status().hasStartTime() ? Optional.empty() : Optional.of("not admitted yet"))
-        .or(() -> claims(pod).stream().filter(claim -> volumes.apply(claim).filter(StartPlan::isLocal).isEmpty())
+        .or(() -> VolumeClaims.usedBy(pod).stream()
+            .filter(claim -> volumes.apply(claim).filter(StartPlan::isLocal).isEmpty())
             .findFirst().map(claim -> "claim " + claim.name() + " may be used elsewhere"))
         .ifPresentOrElse(why -> withheld.put(ObjectKey.of(pod), why), () -> started.add(pod.uid())));
     return new StartPlan(started, withheld);
@@ -69,11 +70,6 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
     }
     return spec.volumes().stream().filter(volume -> !isLocal(volume) && VolumeClaims.nameIn(pod, volume).isEmpty())
         .findFirst().map(volume -> "volume " + volume.name() + " may be used elsewhere");
-  }
-
-  static List<ObjectKey> claims(Pod pod) {
-    return pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream())
-        .map(name -> new ObjectKey(pod.namespace(), name)).toList();
   }
 
   private static boolean isLocal(Volume volume) {

@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.Collection;
-import java.util.stream.Stream;
 
 /** Keeps a deleted claim as long as a pod uses it. */
 public final class ClaimProtectionController implements Controller {
@@ -36,7 +35,7 @@ public final class ClaimProtectionController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(PersistentVolumeClaim.TYPE);
-    sources.on(Pod.TYPE, pod -> claims(pod).map(name -> new ObjectKey(pod.namespace(), name)));
+    sources.on(Pod.TYPE, pod -> VolumeClaims.usedBy(pod).stream());
   }
 
   @Override
@@ -55,7 +54,7 @@ public final class ClaimProtectionController implements Controller {
   /** A pod without a node cannot start any more once the claim is being deleted. */
   static boolean isUsed(PersistentVolumeClaim claim, Collection<Pod> pods) {
     return pods.stream().anyMatch(pod -> !pod.spec().nodeName().isEmpty()
-        && claims(pod).anyMatch(claim.name()::equals) && mayBeMounted(claim, pod));
+        && VolumeClaims.usedBy(pod).contains(ObjectKey.of(claim)) && mayBeMounted(claim, pod));
   }
 
   /**
@@ -69,9 +68,5 @@ public final class ClaimProtectionController implements Controller {
     var provisioner = claim.annotation(VolumeAnnotations.PROVISIONER);
     return pod.isDeleting() ? pod.metadata().deletionGracePeriodSeconds().orElse(0) > 0
         : !provisioner.isEmpty() && !provisioner.equals(VolumeAnnotations.LOCAL_PROVISIONER);
-  }
-
-  private static Stream<String> claims(Pod pod) {
-    return pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream());
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.diagnosis.finding;
 
 import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.cache.entry.Entry;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
@@ -94,8 +95,7 @@ public final class Facts {
   private Map<String, List<Entry>> podsByClaim(String namespace) {
     var pods = new HashMap<String, List<Entry>>();
     for (var entry : entries(Pod.TYPE, namespace)) {
-      var pod = view(Pod.TYPE, entry);
-      pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream()).distinct()
+      VolumeClaims.usedBy(view(Pod.TYPE, entry)).stream().map(ObjectKey::name).distinct()
           .forEach(claim -> pods.computeIfAbsent(claim, _ -> new ArrayList<>()).add(entry));
     }
     return pods;

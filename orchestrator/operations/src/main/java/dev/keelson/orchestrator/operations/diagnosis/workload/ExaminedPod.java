@@ -46,8 +46,8 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
   }
 
   List<Ref> claims() {
-    return pod.spec().volumes().stream().flatMap(volume -> VolumeClaims.nameIn(pod, volume).stream())
-        .map(name -> Ref.of(PersistentVolumeClaim.TYPE, pod.namespace(), name)).toList();
+    return VolumeClaims.usedBy(pod).stream()
+        .map(claim -> Ref.of(PersistentVolumeClaim.TYPE, claim.namespace(), claim.name())).toList();
   }
 
   /** The ConfigMaps and Secrets whose content may break the application. */
