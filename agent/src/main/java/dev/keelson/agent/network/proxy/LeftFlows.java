@@ -2,6 +2,7 @@ package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,19 +50,15 @@ final class LeftFlows {
   }
 
   private void add(PortPlan plan) {
-    var answering = plan.answering().stream().map(endpoint -> place(endpoint.address(), endpoint.port()))
-        .collect(Collectors.toSet());
+    var answering = plan.answering().stream().map(ProxyEndpoint::socketAddress).collect(Collectors.toSet());
     var addresses = plan.addresses();
     for (var each : List.of(addresses.cluster(), addresses.external(), addresses.balancer())) {
-      each.forEach(address -> portsByAddress.put(place(address, addresses.port()), answering));
+      each.forEach(address -> portsByAddress.put(
+          new InetSocketAddress(InetAddress.ofLiteral(address), addresses.port()), answering));
     }
     if (addresses.nodePort() != 0) {
       nodePorts.computeIfAbsent(addresses.nodePort(), _ -> new HashSet<>()).addAll(answering);
     }
-  }
-
-  private static InetSocketAddress place(String address, int port) {
-    return new InetSocketAddress(InetAddress.ofLiteral(address), port);
   }
 
   private boolean isStale(TrackedConnection flow) {

@@ -2,8 +2,8 @@ package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
+import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.orchestrator.client.ObjectKey;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,8 +70,6 @@ final class UnreachablePods {
 
   private static Set<InetSocketAddress> endpoints(Map<ObjectKey, List<PortPlan>> plans) {
     return PlanChange.flat(plans).stream().filter(plan -> plan.name().protocol().equals("tcp"))
-        .flatMap(plan -> plan.answering().stream())
-        .map(endpoint -> new InetSocketAddress(InetAddress.ofLiteral(endpoint.address()), endpoint.port()))
-        .collect(Collectors.toSet());
+        .flatMap(plan -> plan.answering().stream()).map(ProxyEndpoint::socketAddress).collect(Collectors.toSet());
   }
 }

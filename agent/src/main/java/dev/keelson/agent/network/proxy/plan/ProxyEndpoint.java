@@ -1,6 +1,8 @@
 package dev.keelson.agent.network.proxy.plan;
 
 import dev.keelson.agent.network.firewall.Family;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Comparator;
 
 /**
@@ -22,5 +24,9 @@ public record ProxyEndpoint(String address, int port, boolean local) implements 
   @Override
   public String toString() {
     return (Family.of(address) == Family.IPV4 ? address : "[" + address + "]") + ":" + port;
+  }
+
+  public InetSocketAddress socketAddress() {
+    return new InetSocketAddress(InetAddress.ofLiteral(address), port);
   }
 }
