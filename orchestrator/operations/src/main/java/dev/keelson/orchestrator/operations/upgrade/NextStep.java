@@ -32,8 +32,8 @@ final class NextStep {
 
   /** The plan with the present ids of its members. A server that repairs its data joins again under a new one. */
   static Upgrade afterRepairs(Upgrade plan, Quorum quorum) {
-    return plan.with(plan.steps().stream().map(step -> new Step(quorum.successor(step.machine()).orElse(step.machine()),
-        step.from(), step.state(), step.sha256(), step.note())).toList(), plan.waitingFor());
+    return plan.with(plan.steps().stream()
+        .map(step -> quorum.successor(step.machine()).map(step::with).orElse(step)).toList(), plan.waitingFor());
   }
 
   /** @param unchanged for how long the plan has been as it is */

@@ -40,6 +40,10 @@ public record Step(Machine machine, String from, State state, String sha256, Str
     return cut.replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
   }
 
+  Step with(Machine successor) {
+    return new Step(successor, from, state, sha256, note);
+  }
+
   Step with(State reached, String why) {
     return new Step(machine, from, reached, sha256, why);
   }
