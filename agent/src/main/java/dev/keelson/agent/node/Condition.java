@@ -6,7 +6,6 @@ import java.util.List;
 /** A condition of a node, without its timestamps. */
 record Condition(String type, String status, String reason, String message) {
   static final String READY = "Ready";
-  static final String SELF_TEST_FAILED = "SelfTestFailed";
 
   /** Whether the conditions of a node's status have this one. */
   boolean isIn(List<NodeCondition> conditions) {

@@ -1,6 +1,7 @@
 package dev.keelson.agent.node;
 
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 
@@ -34,7 +35,7 @@ public final class NodeEvents {
 
   void changed(List<Condition> conditions) {
     for (var condition : conditions) {
-      if (condition.type().equals(Condition.SELF_TEST_FAILED)) {
+      if (condition.type().equals(Machines.SELF_TEST_FAILED)) {
         continue; // Each failure has a warning of its own.
       }
       var reason = condition.eventReason();

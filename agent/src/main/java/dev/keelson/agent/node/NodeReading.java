@@ -1,5 +1,6 @@
 package dev.keelson.agent.node;
 
+import dev.keelson.orchestrator.client.liveness.Machines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,8 +53,8 @@ record NodeReading(
 
   private static Condition selfTest(List<String> failures) {
     return failures.isEmpty()
-        ? new Condition(Condition.SELF_TEST_FAILED, "False", "NoFailure", "the agent has found no failure")
-        : new Condition(Condition.SELF_TEST_FAILED, "True", "SelfTestFailed", String.join(". ", failures));
+        ? new Condition(Machines.SELF_TEST_FAILED, "False", "NoFailure", "the agent has found no failure")
+        : new Condition(Machines.SELF_TEST_FAILED, "True", "SelfTestFailed", String.join(". ", failures));
   }
 
   private Condition ready() {

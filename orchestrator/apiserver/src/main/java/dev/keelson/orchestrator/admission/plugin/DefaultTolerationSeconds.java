@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.admission.plugin;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.pod.Placement;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodSpec;
@@ -15,7 +16,6 @@ import java.util.List;
 final class DefaultTolerationSeconds implements Mutator {
   private static final List<String> KEYS = List.of(Taints.NOT_READY, Taints.UNREACHABLE);
   private static final TaintEffect EFFECT = TaintEffect.NO_EXECUTE;
-  private static final int SECONDS = 300;
 
   @Override
   public void mutate(Review review) {
@@ -29,7 +29,7 @@ final class DefaultTolerationSeconds implements Mutator {
     for (var key : KEYS) {
       if (!isTolerated(spec, key)) {
         spec.editTolerations().add(Toleration.empty().setKey(key).setOperator(TolerationOperator.EXISTS)
-            .setEffect(EFFECT).setTolerationSeconds(SECONDS));
+            .setEffect(EFFECT).setTolerationSeconds(Placement.DEFAULT_TOLERATION.getAsLong()));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Taint;
@@ -50,7 +51,7 @@ final class NodeTaintPlan {
     var there = node.spec().taints();
     var wanted = new LinkedHashMap<String, Taint>();
     noSchedule(node).forEach(key -> put(wanted, key, TaintEffect.NO_SCHEDULE, now));
-    if (node.status().isTrue("Ready") && node.status().isTrue("SelfTestFailed")) {
+    if (Machines.stall(node).isPresent()) {
       put(wanted, STALLED, TaintEffect.PREFER_NO_SCHEDULE, now);
     }
     var evicting = evicting(node);

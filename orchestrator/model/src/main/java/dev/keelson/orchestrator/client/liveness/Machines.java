@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.client.liveness;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -15,6 +16,9 @@ public final class Machines {
 
   /** The message of the Ready condition during a graceful node shutdown, as kubelet writes it. */
   public static final String SHUTTING_DOWN = "node is shutting down";
+
+  /** The type of the condition with which an agent reports that a part of its node hangs or fails. */
+  public static final String SELF_TEST_FAILED = "SelfTestFailed";
 
   /** An agent sets it to its kubelet version, so it stops counting when an older agent or a kubelet takes over. */
   public static final String ANNOTATION = "keelson.dev/failover-agent";
@@ -57,6 +61,12 @@ public final class Machines {
   public static boolean isShuttingDown(Node node) {
     return node.status().condition("Ready")
         .filter(ready -> ready.status().equals("False") && ready.message().contains(SHUTTING_DOWN)).isPresent();
+  }
+
+  /** What hangs or fails on a node that is still Ready; empty if nothing does. */
+  public static Optional<String> stall(Node node) {
+    return node.status().condition(SELF_TEST_FAILED).filter(failed -> failed.isTrue() && node.status().isTrue("Ready"))
+        .map(NodeCondition::message);
   }
 
   /** Whether the scheduler already avoids the node because it reports that it is not ready. */

@@ -109,8 +109,8 @@ public final class Report {
       } else if (!pressures.isEmpty()) {
         strained.add(name);
       }
-      node.status().condition("SelfTestFailed").filter(failed -> ready && failed.isTrue()).ifPresent(failed ->
-          problem(Health.DEGRADED, "Node " + name + " has stalled: " + failed.message() + "; check that machine."));
+      Machines.stall(node).ifPresent(cause ->
+          problem(Health.DEGRADED, "Node " + name + " has stalled: " + cause + "; check that machine."));
     }
     if (!notReady.isEmpty()) {
       problem(Health.DEGRADED, subject(notReady) + " not Ready; \"kubectl describe node\" says why.");
