@@ -15,22 +15,33 @@ final class RequestExemptions {
   private static final long LAME_DUCK = 2_000;
   private static final long NEAR_MOVE = 2_000;
 
-  private RequestExemptions() {}
+  private final History history;
+  private final List<Holders> holders;
+  private final Views views;
+  /** A flow stays with a pod until its exit is known, so it needs the API for longer than a new connection does. */
+  private final Views viewsOfFlows;
 
-  static Optional<Exemption> of(Request request, long grace, History history, Views views, List<Holders> holders) {
+  RequestExemptions(History history, List<Holders> holders) {
+    this.history = history;
+    this.holders = holders;
+    this.views = new Views(history, 0);
+    this.viewsOfFlows = new Views(history, LAME_DUCK);
+  }
+
+  Optional<Exemption> of(Request request, long grace) {
     var stream = request.stream();
     long from = request.time() - grace;
     long to = request.time() + RequestRule.TIMEOUT;
-    var rounds = near(request, holders);
+    var rounds = near(request);
     var used = rounds.stream().flatMap(round -> round.machines().stream()).collect(Collectors.toSet());
     if (stream.app().isEmpty()) {
       return Optional.empty();
     }
     var app = stream.app().get();
-    if (wentToHungPod(request, history)) {
+    if (wentToHungPod(request)) {
       return Optional.of(Exemption.HANG);
     }
-    if (rounds.stream().anyMatch(round -> wasSplit(request, round, history))) {
+    if (rounds.stream().anyMatch(round -> wasSplit(request, round))) {
       return Optional.of(Exemption.SPLIT);
     }
     if (wasReset(request) && rounds.stream().map(Holders::machines).distinct().count() > 1) {
@@ -42,8 +53,9 @@ final class RequestExemptions {
     if (history.between(from, to).stream().anyMatch(moment -> missesFault(moment, stream.client()))) {
       return Optional.of(Exemption.UPGRADE);
     }
-    return Optional.of(Exemption.FLOW)
-        .filter(_ -> stream.isDatagrams() && history.hasStopped(app, from - LAME_DUCK, to));
+    return Optional.of(Exemption.FLOW).filter(_ -> stream.isDatagrams()
+        && (history.hasStopped(app, from - LAME_DUCK, to)
+            || viewsOfFlows.wereOutdated(stream.client(), used, app, from, to)));
   }
 
   /** Whether there is a fault to which the client's node cannot react. Any node may be needed for an outside client. */
@@ -59,24 +71,24 @@ final class RequestExemptions {
   }
 
   /** Who held the address of an outside request at about its time. */
-  private static List<Holders> near(Request request, List<Holders> all) {
+  private List<Holders> near(Request request) {
     var stream = request.stream();
-    return all.stream().filter(holders -> stream.client() == Stream.OUTSIDE
-        && Math.abs(holders.time() - request.time()) <= NEAR_MOVE
-        && stream.app().equals(holders.app())).toList();
+    return holders.stream().filter(round -> stream.client() == Stream.OUTSIDE
+        && Math.abs(round.time() - request.time()) <= NEAR_MOVE
+        && stream.app().equals(round.app())).toList();
   }
 
   /** Clients go to the side that has announced the address last. It resets them, or has no endpoint yet. */
-  private static boolean wasSplit(Request request, Holders holders, History history) {
-    return history.between(holders.time(), holders.time()).stream()
+  private boolean wasSplit(Request request, Holders round) {
+    return history.between(round.time(), round.time()).stream()
         .filter(moment -> moment.nodes().stream()
             .anyMatch(node -> moment.isAlone(node) && moment.connects(Stream.OUTSIDE, node, false)))
-        .anyMatch(moment -> wasReset(request) ? holders.machines().size() > 1
-            : request.detail().contains("refused") && !HolderRule.haveEndpoints(holders, moment));
+        .anyMatch(moment -> wasReset(request) ? round.machines().size() > 1
+            : request.detail().contains("refused") && !HolderRule.haveEndpoints(round, moment));
   }
 
   /** It may have, while the node is still Ready. */
-  private static boolean wentToHungPod(Request request, History history) {
+  private boolean wentToHungPod(Request request) {
     return history.between(request.time(), request.time()).stream().anyMatch(moment -> moment.faults().stream()
         .filter(fault -> fault.kind() == Kind.HANG && request.time() <= fault.injected() + HUNG_ENDPOINT)
         .anyMatch(fault -> request.stream().app().filter(app -> moment.hosts(fault.machine(), app)).isPresent()));

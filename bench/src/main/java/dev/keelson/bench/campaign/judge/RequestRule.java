@@ -42,12 +42,11 @@ final class RequestRule {
 
   List<Violation> check() {
     var found = new ArrayList<Violation>();
-    var views = new Views(history);
+    var exemptions = new RequestExemptions(history, records.holders());
     for (var stream : Stream.all(Records.nodes(records.witness()))) {
       var requests = records.requests().stream().filter(request -> request.stream().equals(stream)).toList();
       unexcused(stream, requests).stream()
-          .collect(groupingBy(request ->
-              RequestExemptions.of(request, grace(stream), history, views, records.holders())))
+          .collect(groupingBy(request -> exemptions.of(request, grace(stream))))
           .forEach((exemption, failures) -> Runs.of(failures, Request::time, GAP)
               .forEach(run -> found.add(describe(run, requests, exemption))));
     }

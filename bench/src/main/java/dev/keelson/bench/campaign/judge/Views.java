@@ -6,7 +6,6 @@ import dev.keelson.bench.campaign.plan.Kind;
 import dev.keelson.bench.campaign.record.App;
 import dev.keelson.bench.campaign.record.Records.Replica;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,9 +21,10 @@ final class Views {
   private final History history;
   private final Map<Long, Map<Integer, View>> byTime = new HashMap<>();
 
-  Views(History history) {
+  /** @param lingering for how long a pod that has begun to stop remains an endpoint */
+  Views(History history, long lingering) {
     this.history = history;
-    var published = new HashSet<Replica>();
+    var published = new HashMap<Replica, Long>(); // with the time at which it last ran
     var views = new HashMap<Integer, View>();
     long apiFrom = Long.MIN_VALUE;
     for (var moment : history.between(Long.MIN_VALUE, Long.MAX_VALUE)) {
@@ -33,9 +33,11 @@ final class Views {
       }
       var online = moment.time() < apiFrom ? List.<Integer>of()
           : moment.nodes().stream().filter(moment::hasQuorum).toList();
-      published.removeIf(replica -> online.contains(replica.machine()));
-      moment.census().replicas().stream().filter(replica -> online.contains(replica.machine())).forEach(published::add);
-      online.forEach(node -> views.put(node, new View(Set.copyOf(published), false)));
+      moment.census().replicas().stream().filter(replica -> online.contains(replica.machine()))
+          .forEach(replica -> published.put(replica, moment.time()));
+      published.entrySet()
+          .removeIf(each -> online.contains(each.getKey().machine()) && each.getValue() + lingering < moment.time());
+      online.forEach(node -> views.put(node, new View(Set.copyOf(published.keySet()), false)));
       moment.nodes().stream().filter(node -> moment.has(node, Kind.POWER))
           .forEach(node -> views.put(node, new View(Set.of(), true)));
       byTime.put(moment.time(), Map.copyOf(views));

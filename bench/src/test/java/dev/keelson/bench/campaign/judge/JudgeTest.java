@@ -212,6 +212,15 @@ final class JudgeTest {
   }
 
   @Test
+  void a_udp_flow_stays_with_a_pod_whose_exit_cannot_be_reported() {
+    Function<Integer, Scene> withoutApi = from -> scene().moves(SPREAD, 20, 1, 15)
+        .fault(Kind.DISK_FULL, 1, from, 60).fault(Kind.DISK_FULL, 2, from, 60);
+    assertTrue(withoutApi.apply(21).fails(3, "spread-udp", 35, 50).isExemptFrom(REQUESTS));
+    assertTrue(withoutApi.apply(21).fails(3, "spread", 35, 50).breaks(REQUESTS));
+    assertTrue(withoutApi.apply(24).fails(3, "spread-udp", 35, 50).breaks(REQUESTS));
+  }
+
+  @Test
   void a_udp_flow_stays_with_a_pod_that_stops() {
     assertTrue(scene().moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 22, 26).isExemptFrom(REQUESTS));
     assertTrue(scene().moves(SPREAD, 20, 1, 15).fails(1, "spread-udp", 22, 28).breaks(REQUESTS));
