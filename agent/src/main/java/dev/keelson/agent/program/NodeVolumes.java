@@ -43,7 +43,7 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, H
     var flags = settings.volumes();
     var backups = new Backups(
         new Backups.Settings(homes.directory().resolve(".backups"), flags.bandwidth(), flags.pauseLimit()),
-        homes, new Jail(), pods);
+        homes, new Jail(homes.directory()), pods);
     try {
       backups.recover();
     } catch (IOException failed) {

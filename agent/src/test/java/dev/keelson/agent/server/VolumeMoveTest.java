@@ -329,7 +329,8 @@ final class VolumeMoveTest {
           throw new AssertionError("a move called " + method);
         });
     var backups = new Backups(
-        new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO), homes, new Jail(), noPods);
+        new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO), homes,
+        new Jail(homes.directory()), noPods);
     return parts.add(VolumeJobs.start(new Surroundings() {
       @Override
       public String nodeName() {

@@ -28,13 +28,40 @@ public final class Jail {
   private static final int KILL_ATTEMPTS = 100;
   private static final Duration KILL_PAUSE = Duration.ofMillis(100);
 
+  private final Bubblewrap bubblewrap;
+
+  /** @param directory of the agent; it may get a copy of bubblewrap */
+  public Jail(Path directory) {
+    this(new Bubblewrap(() -> find("bwrap"), directory));
+  }
+
+  Jail(Bubblewrap bubblewrap) {
+    this.bubblewrap = bubblewrap;
+  }
+
   /** Starts a program of the agent's PATH. It inherits no environment, and dies with the agent. */
   public Process start(List<Bind> binds, Map<String, String> environment, List<String> command)
       throws IOException, InterruptedException {
+    return start(bubblewrap.choose(Jail::grantsCapabilities), binds, environment, command);
+  }
+
+  private static boolean grantsCapabilities(Path bwrap) throws IOException, InterruptedException {
+    var trial = start(bwrap, List.of(), Map.of(), List.of("sh", "-c", "chown 1 /tmp"));
+    try {
+      return trial.waitFor() == 0;
+    } finally {
+      kill(trial);
+    }
+  }
+
+  private static Process start(Path bwrap, List<Bind> binds, Map<String, String> environment, List<String> command)
+      throws IOException, InterruptedException {
     var program = find(command.getFirst());
     var inside = "/program/" + program.getFileName();
-    var words = new ArrayList<>(List.of(find("nice").toString(), "-n10", find("ionice").toString(), "-t", "-c2", "-n7",
-        find("bwrap").toString(), "--die-with-parent", "--new-session", "--unshare-pid", "--unshare-ipc",
+    // Without choom, the program would inherit the agent's protection, and the OOM killer would take pods instead.
+    var words = new ArrayList<>(List.of(find("choom").toString(), "-n1000", "--",
+        find("nice").toString(), "-n10", find("ionice").toString(), "-t", "-c2", "-n7",
+        bwrap.toString(), "--die-with-parent", "--new-session", "--unshare-pid", "--unshare-ipc",
         "--cap-drop", "ALL", "--dev-bind", "/dev/null", "/dev/null", "--tmpfs", "/tmp",
         "--ro-bind", program.toString(), inside));
     CAPABILITIES.forEach(name -> words.addAll(List.of("--cap-add", "CAP_" + name)));
@@ -59,7 +86,7 @@ public final class Jail {
     return SearchPath.find(program, System.getenv().getOrDefault("PATH", SYSTEM_PATH)).orElseThrow(() ->
         new IOException(program + " is not installed on the node; install the package " + switch (program) {
           case "bwrap" -> "bubblewrap";
-          case "ionice" -> "util-linux";
+          case "ionice", "choom" -> "util-linux";
           case "nice", "cp" -> "coreutils";
           default -> program;
         }));

@@ -46,7 +46,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     this.node = node;
     this.backups = backups;
     this.copies = new Copies(homes, node);
-    this.transfers = new TransferWork(copies, new Jail(), backups, bandwidth);
+    this.transfers = new TransferWork(copies, new Jail(homes.directory()), backups, bandwidth);
     this.stock = new Stock(copies, clock);
     this.table = new JobTable(this::run, clock);
     this.cleanups = new WorkQueue<>(clock, Backoff.USUAL);

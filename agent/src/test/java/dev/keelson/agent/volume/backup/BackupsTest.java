@@ -49,7 +49,7 @@ final class BackupsTest {
 
   private static Backups backups(BackupFixture node, long bandwidth) {
     return new Backups(new Backups.Settings(node.root.resolve("state"), bandwidth, Duration.ofMinutes(1)), node.homes,
-        new Jail(), node);
+        new Jail(node.root), node);
   }
 
   private static Job job(Repository repository, String password, String... snapshots) {
