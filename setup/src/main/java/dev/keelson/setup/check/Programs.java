@@ -89,6 +89,7 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
       findings.addFirst(Check.VERSIONS.ok(String.join(", ", versions)));
     }
     oldKubectl().ifPresent(findings::add);
+    oldGuestAgent().ifPresent(findings::add);
     return findings;
   }
 
@@ -101,6 +102,14 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
         .filter(version -> version.major() > 0 && version.isBefore(1, 27))
         .map(version -> Check.VERSIONS.warning("kubectl " + version.text()
             + " is older than 1.27, and lacks commands such as \"auth whoami\"", INSTALL_KUBECTL));
+  }
+
+  /** It freezes bind mounts too, and so a disk before the disk image on it, which can then never be flushed. */
+  private Optional<Finding> oldGuestAgent() throws InterruptedException {
+    return probe.output("qemu-ga", "--version").flatMap(Version::in).filter(version -> version.isBefore(10, 0))
+        .map(version -> Check.VERSIONS.warning("qemu-ga " + version.text() + " is older than 10.0, so a snapshot by the"
+            + " hypervisor can hang this machine if it has disk images of the class local-sized",
+            "update qemu-guest-agent, or turn off the freezing of this guest in the hypervisor's backups"));
   }
 
   private static Optional<Finding> tooOld(String name, Version version, String install) {

@@ -103,6 +103,14 @@ final class CheckCommandTest {
   }
 
   @Test
+  void a_guest_agent_that_can_deadlock_disk_images_is_named() throws Exception {
+    machine.outputs.put("qemu-ga --version", "QEMU Guest Agent 7.2.19");
+    shows("", "warning versions qemu-ga 7.2.19 is older than 10.0", "local-sized", "exit 0");
+    machine.outputs.put("qemu-ga --version", "QEMU Guest Agent 10.0.2");
+    shows("", "0 errors, 0 warnings");
+  }
+
+  @Test
   void a_raspberry_pi_without_the_memory_controller_is_stopped_unless_that_is_ignored() throws Exception {
     machine.put("sys/fs/cgroup/cgroup.controllers", "cpuset cpu io pids\n");
     machine.put("boot/firmware/cmdline.txt", "rootwait\n");

@@ -11,11 +11,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An ext4 file system in a file. The file is fully allocated, so that a full disk cannot damage the file system. */
 record DiskImage(Path file, Path mountPoint, Mounting mounting) {
   static final String FILE = "image";
 
+  private static final Logger LOG = LoggerFactory.getLogger(DiskImage.class);
   /** Killing a slow resize2fs would do more harm than waiting for it. */
   private static final Tools TOOLS = Tools.HERE.withTimeout(Duration.ofHours(6));
 
@@ -59,6 +62,17 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
       } catch (ToolFailure failed) {
         throw new IOException(failed.getMessage() + "; check that the node has loop devices (modprobe loop)", failed);
       }
+      refuseDiscards();
+    }
+  }
+
+  /** A loop device turns the discards of fstrim into holes, whose space the node would offer to other claims. */
+  private void refuseDiscards() throws InterruptedException {
+    try {
+      var name = device().orElseThrow(() -> new IOException("it has no loop device")).substring("/dev/".length());
+      Files.writeString(Path.of("/sys/block", name, "queue/discard_max_bytes"), "0");
+    } catch (IOException failed) {
+      LOG.warn("Failed to protect {} from trimming; do not run fstrim on {}: {}", file, mountPoint, failed.toString());
     }
   }
 

@@ -107,6 +107,13 @@ final class HomesTest {
   }
 
   @Test
+  void trimming_leaves_a_disk_image_fully_allocated() throws Exception {
+    var data = sized(home);
+    Tools.HERE.run("sh", "-c", "command -v fstrim && { fstrim \"$0\" || true; }", data.resolveSibling("").toString());
+    assertTrue(FileTree.footprint(home).bytes() >= 16 * MIB);
+  }
+
+  @Test
   void a_volume_in_use_has_grown_by_the_time_of_its_next_pod() throws Exception {
     runWithOwnMounts("expandInUse");
   }
