@@ -8,6 +8,15 @@ mount_directories() {
   mount --make-rshared /
 }
 
+# A container has only the devices that existed at its start, but the kernel adds a loop device for each disk image.
+create_loop_devices() {
+  local number
+  [[ -e /dev/loop-control ]] || mknod -m 600 /dev/loop-control c 10 237 || return
+  for number in {0..255}; do
+    [[ -e /dev/loop$number ]] || mknod -m 600 "/dev/loop$number" b 7 "$number" || return
+  done
+}
+
 # Mounted anew, each hierarchy begins at the container's cgroup. So pods count against its limits, and nodes on one host
 # do not delete each other's cgroups.
 mount_cgroups() {

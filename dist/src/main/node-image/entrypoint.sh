@@ -114,6 +114,7 @@ flock --nonblock 9 || die "another container uses this volume; give each its own
 [[ -s $state/machine-id ]] || tr -d - </proc/sys/kernel/random/uuid >$state/machine-id
 mount_cgroups
 mount_directories
+create_loop_devices || echo "Warning: cannot create loop devices; claims of the class local-sized may fail" >&2
 expose_docker_dns
 interruptibly set_up "$@"
 

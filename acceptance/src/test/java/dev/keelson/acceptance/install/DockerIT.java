@@ -79,6 +79,7 @@ final class DockerIT {
     } else {
       host.assertLimitsPods("/sys/fs/cgroup/memory", "memory.limit_in_bytes");
     }
+    shell.succeeds("docker exec keelson sh -c 'test -c /dev/loop-control && test -b /dev/loop255'");
     var token = shell.succeeds("docker exec keelson keelson token --as=server | cut -d@ -f1").strip();
     assertFalse(shell.succeeds("docker logs keelson 2>&1").contains(token), "the log has the server token");
     shell.refuses("another container uses this volume", run("--privileged -v keelson:/var", ""));
