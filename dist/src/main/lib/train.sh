@@ -83,7 +83,7 @@ publish() {
   local cache
   for cache; do
     chmod 644 "$work/run/$cache".aot{,.id}
-    sync "$work/run/$cache.aot"
+    sync -f "$work/run/$cache.aot"
     rm -f "$home/lib/$cache.aot.id"
     [[ ! -f $cache.classes ]] || install -m 644 "$cache.classes" "$home/lib/$cache.aot.classes"
     mv -f "$work/run/$cache".aot{,.id} "$home/lib"

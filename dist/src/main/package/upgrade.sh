@@ -28,10 +28,11 @@ die() {
 }
 
 # put FILE LINE...: replaces a file, so that a power cut leaves the old or the new content.
+# Without -f, the sync of uutils (Ubuntu 26.04) flushes every file system, and waits for NFS servers that are gone.
 put() (
   file=$1
   shift
-  printf '%s\n' "$@" >"$file.new" && sync "$file.new" && mv "$file.new" "$file" && sync "${file%/*}"
+  printf '%s\n' "$@" >"$file.new" && sync -f "$file.new" && mv "$file.new" "$file" && sync -f "$file"
 )
 
 get() { cat "$1" 2>/dev/null; }
@@ -91,7 +92,7 @@ start() {
   if ! { mkdir "$job" && cp "$scripts"/upgrade*.sh "$job" && put "$job/order" "$1" && put "$job/version" "$2" &&
     put "$job/source" "$3" && put "$job/home" "$home" && put "$job/kind" "$kind" &&
     put "$job/programs" "$(running_programs)" && write_unit && systemctl --quiet enable $unit &&
-    sync "$job"/* "${unit_file%/*}/multi-user.target.wants" && report INSTALLING "starting the installation"; }; then
+    sync -f "$job" "${unit_file%/*}/multi-user.target.wants" && report INSTALLING "starting the installation"; }; then
     remove_unit
     die "failed to set up $unit"
   fi
@@ -186,7 +187,7 @@ clean_up() {
 }
 
 refuse() {
-  rm -f "$job/step" && sync "$job"
+  rm -f "$job/step" && sync -f "$job"
   rm -rf "$work/saved"
   finish FAILED "$1; nothing was changed"
 }
@@ -198,7 +199,7 @@ save() {
   if [ -e "$home/lib/keelson.aot" ] || [ "$(property ActiveState aot)" = active ]; then touch "$job/train"; fi
   systemctl stop keelson-aot.service
   rm -rf "$work/saved"
-  said=$({ mkdir "$work/saved" && save_package "$work/saved/package" && sync "$work/saved/package" "$work" &&
+  said=$({ mkdir "$work/saved" && save_package "$work/saved/package" && sync -f "$work" &&
     put "$work/saved/version" "$(installed_version)" && put "$work/saved/successor" "$version"; } 2>&1) ||
     refuse "failed to save the installed version ($(printf '%s\n' "$said" | summary))"
 }

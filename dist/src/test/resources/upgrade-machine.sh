@@ -15,7 +15,8 @@ script() {
 set_up() {
   mkdir -p run etc/systemd/system var/lib/dpkg/updates
   touch var/lib/dpkg/status
-  for idle in sleep sync ldconfig start-stop-daemon; do script fake/$idle :; done
+  for idle in sleep ldconfig start-stop-daemon; do script fake/$idle :; done
+  script fake/sync '[ "$1" = -f ]' # without it, some implementations flush the whole machine
   script fake/id 'echo 1000'
   script fake/selinuxenabled false
   script fake/journalctl 'echo no such class'
