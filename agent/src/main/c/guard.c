@@ -26,6 +26,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/timerfd.h>
 #include <sys/un.h>
 #include <time.h>
 #include <unistd.h>
@@ -249,6 +250,15 @@ static int listen_at(const char *path) {
   return listener;
 }
 
+/*
+ * The timeout of poll stands still while the machine is suspended. This timer does not, so pods that have expired
+ * meanwhile are killed at once when it wakes up. Setting it also clears an earlier expiry.
+ */
+static void set_timer(int timer, int millis) {
+  struct itimerspec time = {.it_value = {millis / 1000, millis % 1000 * 1000000L}};
+  timerfd_settime(timer, 0, &time, NULL);
+}
+
 /* A guard that is told to exit kills its pods first. */
 static void terminate(int number) {
   terminating = number;
@@ -273,8 +283,10 @@ int main(int argc, char **argv) {
     return 2;
   }
   protect_self();
-  struct pollfd sockets[] = {{listen_at(argv[1]), POLLIN, 0}, {-1, POLLIN, 0}};
-  struct pollfd *listener = &sockets[0], *client = &sockets[1];
+  int timer = timerfd_create(CLOCK_BOOTTIME, 0);
+  if (timer < 0) note("warning cannot notice the end of a suspend");
+  struct pollfd sources[] = {{listen_at(argv[1]), POLLIN, 0}, {-1, POLLIN, 0}, {timer, POLLIN, 0}};
+  struct pollfd *listener = &sources[0], *client = &sources[1];
   if (argc == 4) {
     unarmed_device = argv[2];
     watchdog_seconds = atoi(argv[3]);
@@ -292,7 +304,8 @@ int main(int argc, char **argv) {
       }
       write_watchdog('.');
     }
-    if (poll(sockets, 2, wait) <= 0) continue;
+    set_timer(timer, wait);
+    if (poll(sources, 3, wait) <= 0 || !(listener->revents || client->revents)) continue;
     if (listener->revents || !serve(client->fd)) {
       if (client->fd >= 0) close(client->fd);
       client->fd = accept(listener->fd, NULL, NULL);

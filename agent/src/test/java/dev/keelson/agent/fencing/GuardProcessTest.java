@@ -106,6 +106,13 @@ final class GuardProcessTest {
     other.assertWasSpared();
   }
 
+  /** No test can suspend the machine. */
+  @Test
+  void the_guard_waits_on_the_clock_that_runs_during_a_suspend() throws Exception {
+    assertTrue(guard().cover(Map.of(pod(1), NEVER)));
+    assertEquals("clockid: 7\n", Tools.HERE.run("grep", "-rh", "clockid", "/proc/" + running().pid() + "/fdinfo"));
+  }
+
   @Test
   void a_killed_pod_is_thawed_so_that_it_can_exit() throws Exception {
     var pod = directory.resolve("memory/pod1");
