@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -145,6 +146,12 @@ public final class AgentCommand implements Callable<Integer> {
           + " many tutorials show (default: false).")
   private boolean classicNames;
 
+  @Option(names = "--pod-mtu", paramLabel = "BYTES",
+      description = "Upper limit for the MTU of new pods and of WireGuard, from 1280 to 65535, for a path that carries"
+          + " less than this node's interface. Not for --pod-network=none (default: the interface's MTU, less the"
+          + " tunnel's headers).")
+  private @Nullable Integer podMtu;
+
   @Option(names = "--pod-manifest-path", paramLabel = "DIRECTORY",
       description = "Directory of static pod manifests, one YAML or JSON file per pod. Static pods run even when the"
           + " API server is unreachable (default: none).")
@@ -235,7 +242,8 @@ public final class AgentCommand implements Callable<Integer> {
         ExternalAddresses.parse(externalAddresses), port,
         Optional.ofNullable(runtime).map(socket -> Path.of(socket.replaceFirst("^unix://", ""))),
         new AgentSettings.Containers(pauseImage, ociRuntime, registries, dropIns, runtimeOptions), images,
-        new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains()),
+        new AgentSettings.Cluster(credentials, servers, dns, domain, dnsOptions.resolvers(), proxyMode, chains(),
+            podMtu()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), providerId, limits(), cgroups,
         volumes, () -> FlagValues.of(this));
     var broken = new NodeAgent(settings, new NodeAccess(transport, everywhere), parts, life).run();
@@ -247,8 +255,17 @@ public final class AgentCommand implements Callable<Integer> {
     var _ = limits();
     var _ = ExternalAddresses.parse(externalAddresses);
     var _ = taints.parse();
+    var _ = podMtu();
     var _ = lifeFlags.gracePeriods();
     runtimeOptions.validate();
+  }
+
+  /** Below 1280 bytes, Linux turns IPv6 off on a device. */
+  private OptionalInt podMtu() throws IOException {
+    if (podMtu != null && (podMtu < 1_280 || podMtu > 65_535)) {
+      throw new IOException("--pod-mtu: " + podMtu + " is out of range; give a number of bytes from 1280 to 65535");
+    }
+    return podMtu == null ? OptionalInt.empty() : OptionalInt.of(podMtu);
   }
 
   private Limits limits() throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
@@ -51,5 +52,5 @@ record AgentSettings(
    * @param chains their layout in the mode iptables
    */
   record Cluster(List<Path> kubeconfigs, KnownServers servers, String dns, String domain, NodeResolvers resolvers,
-      ProxySettings.Mode proxyMode, Layout chains) {}
+      ProxySettings.Mode proxyMode, Layout chains, OptionalInt podMtu) {}
 }

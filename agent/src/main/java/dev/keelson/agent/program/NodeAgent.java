@@ -342,7 +342,7 @@ final class NodeAgent {
   }
 
   private NetworkSettings networkSettings() {
-    return NetworkSettings.of(settings.name(), Connections.NETWORKS, client);
+    return NetworkSettings.of(settings.name(), Connections.NETWORKS, client, settings.cluster().podMtu());
   }
 
   private Path socket(NodeCgroups cgroups) throws IOException, InterruptedException {

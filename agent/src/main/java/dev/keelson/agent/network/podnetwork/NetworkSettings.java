@@ -3,6 +3,7 @@ package dev.keelson.agent.network.podnetwork;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.client.ApiClient;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 
 /**
  * Settings of a node's pod network.
@@ -13,16 +14,17 @@ import java.nio.file.Path;
  * @param addressStores where the plugin host-local records the addresses of each network
  * @param tools run where the node's network is
  * @param client may annotate the node
+ * @param mtuMax the value of {@code --pod-mtu}
  */
 public record NetworkSettings(String nodeName, Path configurations, Path state, Path addressStores, Tools tools,
-    ApiClient client) {
+    ApiClient client, OptionalInt mtuMax) {
   static final Path ADDRESS_STORES = Path.of("/var/lib/cni/networks");
   static final Path STATE = Path.of("/run/keelson/network");
   private static final Path FOREIGN_PLUGINS = Path.of("/opt/cni/bin");
 
   /** For the machine on which this process runs. */
-  public static NetworkSettings of(String nodeName, Path configurations, ApiClient client) {
-    return new NetworkSettings(nodeName, configurations, STATE, ADDRESS_STORES, Tools.HERE, client);
+  public static NetworkSettings of(String nodeName, Path configurations, ApiClient client, OptionalInt mtuMax) {
+    return new NetworkSettings(nodeName, configurations, STATE, ADDRESS_STORES, Tools.HERE, client, mtuMax);
   }
 
   public CniDirectories directories() {

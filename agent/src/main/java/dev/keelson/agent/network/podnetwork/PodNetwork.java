@@ -306,7 +306,7 @@ public final class PodNetwork implements AutoCloseable {
     var routes = self.addresses().stream().anyMatch(Peer::isSix) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
     var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));
     return new Topology(ClusterNetwork.of(node).mode(), self, peers,
-        Underlay.of(links, JSON.readTree(routes), self.addresses()), links);
+        Underlay.of(links, JSON.readTree(routes), self.addresses()), links, settings.mtuMax());
   }
 
   /** After the rules and routes, as the runtime counts the network as ready from then on. */

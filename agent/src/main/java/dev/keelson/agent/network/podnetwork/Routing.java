@@ -50,7 +50,8 @@ final class Routing implements AutoCloseable {
     /** Of the path to any other pod; empty if it is unknown. */
     Optional<Integer> mtu() {
       return topology.mode() == Mode.WIREGUARD ? Optional.of(WireGuard.mtu(topology)) : topology.underlays().stream()
-          .map(underlay -> tunnels(underlay) ? Tunnel.mtu(underlay) : underlay.mtu()).min(Comparator.naturalOrder());
+          .map(underlay -> tunnels(underlay) ? Tunnel.mtu(underlay) : underlay.mtu()).min(Comparator.naturalOrder())
+          .map(topology::limit).or(() -> topology.mtuMax().stream().boxed().findFirst());
     }
   }
 

@@ -4,14 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The nodes and this machine's devices, as one round sees them.
  *
  * @param peers all nodes, including this one
  * @param links the output of {@code ip -d -j addr show}
+ * @param mtuMax the operator's limit for the packets of pods
  */
-record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays, JsonNode links) {
+record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays, JsonNode links, OptionalInt mtuMax) {
   Topology {
     peers = List.copyOf(peers);
     underlays = List.copyOf(underlays);
@@ -30,6 +32,10 @@ record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays
   /** This node's pod network in the family of the address. */
   Optional<String> ownNetwork(String address) {
     return self.podNetworks().stream().filter(network -> Peer.areAlike(network, address)).findFirst();
+  }
+
+  int limit(int mtu) {
+    return Math.min(mtu, mtuMax.orElse(mtu));
   }
 
   Optional<JsonNode> link(String device) {

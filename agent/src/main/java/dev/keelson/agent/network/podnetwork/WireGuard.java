@@ -40,9 +40,8 @@ final class WireGuard {
   private static final Logger LOG = LoggerFactory.getLogger(WireGuard.class);
   /** 32 bytes in Base64. Nodes write their annotations themselves, and one invalid key would fail all peers. */
   private static final Pattern KEY = Pattern.compile("(?!A{43})[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
-  /** Headers of WireGuard, UDP and IPv4, or IPv6. */
-  private static final int HEADER_BYTES = 60;
-  private static final int HEADER_BYTES_OF_SIX = 80;
+  /** Headers of WireGuard, UDP and IPv6. With IPv4, this leaves room for the PPPoE of a router. */
+  private static final int HEADER_BYTES = 80;
   private static final int ETHERNET_MTU = 1_500;
   /** Routers commonly forget an idle UDP flow after 30 seconds. */
   private static final int KEEPALIVE_SECONDS = 25;
@@ -63,9 +62,8 @@ final class WireGuard {
   }
 
   static int mtu(Topology topology) {
-    return topology.underlays().stream()
-        .mapToInt(each -> each.mtu() - (Peer.isSix(each.address()) ? HEADER_BYTES_OF_SIX : HEADER_BYTES))
-        .min().orElse(ETHERNET_MTU - HEADER_BYTES_OF_SIX);
+    return topology.limit(
+        topology.underlays().stream().mapToInt(Underlay::mtu).min().orElse(ETHERNET_MTU) - HEADER_BYTES);
   }
 
   /** Creates and configures the device. Returns, by node name, why a node is not a peer. */

@@ -44,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -228,7 +229,7 @@ class PeerMonitorTest {
       var tools = network.machine(i).tools();
       var home = directory.resolve(name);
       var settings = new NetworkSettings(name, home.resolve("cni"), home.resolve("state"), home.resolve("addresses"),
-          tools, new Annotations());
+          tools, new Annotations(), OptionalInt.empty());
       var routes = start(PodNetwork.start(settings, informer, CompletableFuture.completedFuture(null),
           () -> Instant.EPOCH, new SampleReporter().reporter()));
       var proxy = start(ServiceProxy.start(SampleProxy.settings(name, mode, tools), services, informer,

@@ -112,7 +112,10 @@ class PathsBetweenNodesTest {
     assertTrue(nodes.objects().contains(wg(nodes.tools(1), "public-key")));
     nodes.stopAgents();
     nodes.start(1, nodes.tools(1)).ready().get();
+    nodes.limitMtu(1_300);
     nodes.start(2, nodes.tools(2)).ready().get();
+    assertTrue(nodes.configuration(2).contains("\"mtu\" : 1300"), nodes.configuration(2));
+    assertTrue(nodes.tools(2).run("ip", "link", "show", WireGuard.DEVICE).contains("mtu 1300"));
     assertEquals(secret, wg(nodes.tools(1), "private-key"), "the key outlives the agent");
     assertTrue(nodes.configuration(1).contains("\"mtu\" : 1420"), nodes.configuration(1));
 

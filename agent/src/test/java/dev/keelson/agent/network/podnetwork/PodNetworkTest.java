@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -222,7 +223,8 @@ class PodNetworkTest {
 
   private PodNetwork start(TestNetwork network, TypedInformer<Node> nodes, int number, SampleReporter reports) {
     var settings = new NetworkSettings("m" + number, directory.resolve("m" + number),
-        directory.resolve("state" + number), directory.resolve("addresses"), network.machine(number).tools(), api);
+        directory.resolve("state" + number), directory.resolve("addresses"), network.machine(number).tools(), api,
+        OptionalInt.empty());
     return PodNetwork.start(settings, nodes, CompletableFuture.completedFuture(null), InstantSource.system(),
         reports.reporter());
   }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,7 @@ final class SampleNodes implements AutoCloseable {
   private final List<Answerer> answerers = new ArrayList<>();
   private final List<PodNetwork> agents = new ArrayList<>();
   private final Path directory;
+  private OptionalInt mtuMax = OptionalInt.empty();
 
   SampleNodes(Path directory) {
     this.directory = directory;
@@ -103,7 +105,12 @@ final class SampleNodes implements AutoCloseable {
           public ObjectNode patch(ResourceType type, ObjectKey key, Patch patch) {
             return annotate(key.name(), (ObjectNode) patch.body().at("/metadata/annotations"));
           }
-        });
+        }, mtuMax);
+  }
+
+  /** For the agents that start later. */
+  void limitMtu(int bytes) {
+    mtuMax = OptionalInt.of(bytes);
   }
 
   PodNetwork start(int number) {

@@ -1,12 +1,14 @@
 package dev.keelson.agent.network.podnetwork;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,9 +58,21 @@ final class WireGuardEndpointsTest {
       String internal, String external, String expected) {
     var self = new Peer("a", List.of("192.168.1.2"), List.of());
     var peer = new Peer("b", List.of(internal), List.of());
-    var topology = new Topology(Mode.WIREGUARD, self, List.of(self, peer),
-        List.of(new Underlay("eth0", "192.168.1.2", List.of("192.168.1.2/24"), 1_500)), MissingNode.getInstance());
+    var topology = onEthernet(self, peer);
     assertEquals(expected,
         String.join(" ", WireGuardEndpoints.candidates(topology, List.of("203.0.113.1"), peer, List.of(external))));
+  }
+
+  @Test
+  void full_packets_fit_the_pppoe_link_of_a_router() {
+    var self = new Peer("a", List.of("192.168.1.2"), List.of());
+    int headersOfFour = 60;
+    assertTrue(WireGuard.mtu(onEthernet(self, self)) + headersOfFour <= 1_492);
+  }
+
+  private static Topology onEthernet(Peer self, Peer peer) {
+    return new Topology(Mode.WIREGUARD, self, List.of(self, peer),
+        List.of(new Underlay("eth0", "192.168.1.2", List.of("192.168.1.2/24"), 1_500)), MissingNode.getInstance(),
+        OptionalInt.empty());
   }
 }

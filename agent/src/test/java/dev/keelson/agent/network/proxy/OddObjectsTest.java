@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -201,7 +202,8 @@ class OddObjectsTest {
     var nodes = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
     var policies = start(
         NetworkPolicies.start(new PolicySettings("m1", tools), api, nodes, clock, new Random(1), reports.reporter()));
-    var settings = new NetworkSettings("m1", directory, directory.resolve("state"), directory, tools, api);
+    var settings = new NetworkSettings("m1", directory, directory.resolve("state"), directory, tools, api,
+        OptionalInt.empty());
     var routes = start(PodNetwork.start(settings, nodes, policies.ready(), clock, reports.reporter()));
     start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools), start(ServiceBook.start(api, new Random(1))),
         nodes, clock, reports.reporter())).ready().get();
