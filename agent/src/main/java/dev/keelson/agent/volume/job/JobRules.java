@@ -52,13 +52,15 @@ final class JobRules {
   }
 
   static boolean isOfTransfer(Job job) {
-    return !Set.of(Job.Kind.BACKUP, Job.Kind.FORGET, Job.Kind.EXPAND).contains(job.kind());
+    return !Set.of(Job.Kind.BACKUP, Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE, Job.Kind.EXPAND)
+        .contains(job.kind());
   }
 
   /** SEND_LAST does not wait for the disk, because its pods are stopped. */
   static Set<String> locks(Job job) {
     var names = new HashSet<>(job.items().stream().map(Item::volume).toList());
-    if (Set.of(Job.Kind.BACKUP, Job.Kind.FORGET, Job.Kind.RESTORE, Job.Kind.SEND).contains(job.kind())) {
+    if (Set.of(Job.Kind.BACKUP, Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE, Job.Kind.RESTORE, Job.Kind.SEND)
+        .contains(job.kind())) {
       names.add(DISK);
     }
     return names;
@@ -79,7 +81,7 @@ final class JobRules {
       case ACTIVATE -> target && phase == Phase.COMMITTED;
       case RETIRE -> phase == Phase.RELEASING || phase == Phase.DONE;
       case ABORT -> phase == Phase.ABORTING || phase == Phase.FAILED;
-      case BACKUP, FORGET, EXPAND -> false;
+      case BACKUP, FORGET, CHECK, REHEARSE, EXPAND -> false;
     };
   }
 }

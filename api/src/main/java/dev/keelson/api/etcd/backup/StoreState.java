@@ -1,8 +1,11 @@
 package dev.keelson.api.etcd.backup;
 
 import dev.keelson.api.etcd.call.Backend;
+import dev.keelson.store.CommitListeners;
 import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.Store;
 import dev.keelson.store.StoreDump;
+import dev.keelson.store.StoreSettings;
 import dev.keelson.store.View;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.model.Bytes;
@@ -23,6 +26,7 @@ import java.util.function.BiConsumer;
 /** All that a member has at one moment, for a backup: keys with their history, v2 keys, leases, users and members. */
 public final class StoreState implements Closeable {
   private static final Duration MAJORITY_WAIT = Duration.ofSeconds(30);
+  private static final int CACHE_BYTES = 8 << 20;
 
   private final View view;
   private final long clusterId;
@@ -96,6 +100,12 @@ public final class StoreState implements Closeable {
     } catch (StoreFailure unwritable) {
       throw new IOException(unwritable.getMessage(), unwritable);
     }
+  }
+
+  /** Opens a store that {@link #load} has created. It belongs to no member. */
+  public static StoreState ofLoaded(Path directory) throws IOException {
+    var store = Store.open(directory, StoreSettings.withCaches(CACHE_BYTES), new CommitListeners());
+    return new StoreState(store.view(), 0, 0, store::close);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Looks for the keys of stored values in configurations that are not in use, such as those of a backup. It calls no KMS
@@ -38,12 +39,22 @@ public final class KeySearch {
     return seen.stream().filter(prefix -> !found.contains(prefix)).findFirst();
   }
 
+  /** The plain text of a value; empty if its key is missing, or is in a KMS. */
+  public Optional<byte[]> decrypt(Stored stored) {
+    return Prefix.of(stored.value()).equals(Prefix.PLAIN) ? Optional.of(stored.value()) : specs.stream()
+        .flatMap(spec -> spec instanceof EncryptionConfig.Key key ? decrypt(key, stored).stream() : Stream.empty())
+        .findFirst().map(Stored::value);
+  }
+
+  private Optional<Stored> decrypt(EncryptionConfig.Key key, Stored stored) {
+    return Prefix.of(key).strip(stored).flatMap(new KeyProvider(key, random)::decrypt);
+  }
+
   private boolean reads(Spec spec, Stored stored) {
     return switch (spec) {
       case EncryptionConfig.Identity _ -> false;
       case EncryptionConfig.Kms kms -> Prefix.of(kms).strip(stored).isPresent();
-      case EncryptionConfig.Key key ->
-          Prefix.of(key).strip(stored).flatMap(new KeyProvider(key, random)::decrypt).isPresent();
+      case EncryptionConfig.Key key -> decrypt(key, stored).isPresent();
     };
   }
 }

@@ -61,7 +61,7 @@ final class ModelAgent {
       case ACTIVATE -> phase == Phase.COMMITTED;
       case RETIRE -> phase == Phase.RELEASING;
       case ABORT -> phase == Phase.ABORTING;
-      case BACKUP, FORGET, EXPAND -> false;
+      case BACKUP, FORGET, CHECK, REHEARSE, EXPAND -> false;
     };
   }
 

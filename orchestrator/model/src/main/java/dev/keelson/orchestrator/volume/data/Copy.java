@@ -8,5 +8,11 @@ package dev.keelson.orchestrator.volume.data;
  * @param node the node that wrote it
  * @param bytes the capacity of the volume at that time
  * @param pinned whether it belongs to a named backup, which retention keeps
+ * @param revision of the store just before the copy was catalogued; 0 if it is unknown
  */
-public record Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned) {}
+public record Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned,
+    long revision) {
+  public Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned) {
+    this(snapshot, time, base, server, node, bytes, pinned, 0);
+  }
+}

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.volume.data;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
 
 /**
@@ -7,9 +9,18 @@ import java.util.List;
  *
  * @param volume the name of the PersistentVolume
  * @param origin the PersistentVolume whose repository is used
- * @param snapshots the parent of a backup, the candidates of a restore, or those to forget
+ * @param snapshots the parent of a backup, the candidates of a restore, or those to check or forget
  */
-public record Item(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots) {
+public record Item(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots,
+    Handling handling) {
+  public Item {
+    handling = requireNonNullElse(handling, Handling.NONE);
+  }
+
+  public Item(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots) {
+    this(volume, bytes, sized, origin, password, snapshots, Handling.NONE);
+  }
+
   @Override
   public String toString() {
     return volume;

@@ -16,6 +16,10 @@ public record Job(String id, Kind kind, String transfer, List<Item> items, Repos
   public enum Kind {
     BACKUP,
     FORGET,
+    /** Finds out which snapshots can be restored. Its result is a {@link Verdict} in JSON. */
+    CHECK,
+    /** The same, by restoring one snapshot into a temporary directory. */
+    REHEARSE,
     /** Fills a staging directory from a snapshot. */
     RESTORE,
     /** Prepares a staging directory, and accepts streams with the peer's token from then on. */

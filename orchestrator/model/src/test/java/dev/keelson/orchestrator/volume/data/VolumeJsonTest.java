@@ -46,4 +46,12 @@ final class VolumeJsonTest {
       assertEquals(newClaim ? created : existing, Transfer.holds(transfer.annotate(PersistentVolume.empty())));
     }
   }
+
+  @Test
+  void records_of_earlier_releases_get_neutral_values() {
+    var record = RecordJson.parse("{\"volume\":\"pv\",\"copies\":[{\"snapshot\":\"s\"}]}", BackupRecord.class);
+    assertEquals(Audit.NONE, record.audit());
+    assertEquals(0, record.copies().getFirst().revision());
+    assertEquals(Handling.NONE, RecordJson.parse("{\"volume\":\"pv\"}", Item.class).handling());
+  }
 }

@@ -6,12 +6,14 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
@@ -24,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -36,7 +39,7 @@ public record Catalog(ApiClient client) {
   private static final String NAMESPACE = "kube-system";
   private static final String LABEL = "keelson.dev/volume-backups";
   private static final String RECORD = "record";
-  private static final ObjectKey SECRET = new ObjectKey(NAMESPACE, "keelson-volume-backups");
+  public static final ObjectKey SECRET = new ObjectKey(NAMESPACE, "keelson-volume-backups");
   private static final String KEY = "key";
   private static final String HMAC = "HmacSHA256";
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -56,8 +59,12 @@ public record Catalog(ApiClient client) {
 
   /** The password of a volume's repository, which reveals nothing about other volumes. Creates the key if needed. */
   public String password(String volume) {
-    var key = Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey)).data().find(KEY)
-        .filter(bytes -> bytes.length > 0)
+    return password(Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey)), volume);
+  }
+
+  /** The same from the Secret of a backup. */
+  public static String password(Secret secret, String volume) {
+    var key = secret.data().find(KEY).filter(bytes -> bytes.length > 0)
         .orElseThrow(() -> new UserError("Secret " + SECRET + " has no key; restore it from a backup"));
     try {
       var mac = Mac.getInstance(HMAC);
@@ -91,7 +98,8 @@ public record Catalog(ApiClient client) {
       var claim = volume.spec().claimRef();
       var map = withRecord(stored.orElseGet(ConfigMap::empty), new BackupRecord(volume.name(), claim.namespace(),
           claim.name(), PersistentVolumes.storageClass(volume), List.copyOf(volume.spec().accessModes().texts()),
-          LocalStorage.isSized(volume), claimLabels, copies));
+          LocalStorage.isSized(volume), claimLabels, copies,
+          stored.map(old -> read(old).audit().withoutProblem()).orElse(Audit.NONE)));
       return stored.isPresent() ? client.update(ConfigMap.TYPE, map) : client.create(ConfigMap.TYPE, NAMESPACE, map);
     });
   }
@@ -107,6 +115,22 @@ public record Catalog(ApiClient client) {
       }
       return client.update(ConfigMap.TYPE, withRecord(map, old.withCopies(copies)));
     }));
+  }
+
+  /** Changes what is known about the volume's repository. Writes nothing if that stays the same. */
+  public void audit(String volume, UnaryOperator<Audit> change) {
+    var _ = Conflicts.retry(() -> client.find(ConfigMap.TYPE, key(volume)).map(map -> {
+      var old = read(map);
+      var changed = old.withAudit(change.apply(old.audit()));
+      return changed.equals(old) ? map : client.update(ConfigMap.TYPE, withRecord(map, changed));
+    }));
+  }
+
+  /** The store's present revision; 0 if the server does not tell it. */
+  public long revision() {
+    var version = client.list(ResourceTypes.CONFIG_MAPS, new Selection(NAMESPACE, "", "metadata.name=" + SECRET.name()))
+        .resourceVersion();
+    return version.matches("\\d{1,18}") ? Long.parseLong(version) : 0;
   }
 
   private static ConfigMap withRecord(ConfigMap old, BackupRecord backups) {

@@ -1,0 +1,17 @@
+package dev.keelson.orchestrator.volume.data;
+
+import java.util.List;
+
+/**
+ * How a job treats the repository of a volume. Agents of earlier releases ignore it.
+ *
+ * @param kept catalogued snapshots that must stay
+ * @param attempt marks the snapshots of a backup; others with this mark that are not kept are left by killed backups
+ * @param read the part of the data to read, as {@code N/TOTAL} with at most 256 parts; empty for none
+ * @param repair whether a check may repair the repository
+ */
+public record Handling(List<String> kept, String attempt, String read, boolean repair) {
+  public static final Handling NONE = new Handling(List.of(), "", "", false);
+  public static final String ALL_DATA = "1/1";
+  public static final int PARTS_MAX = 256;
+}
