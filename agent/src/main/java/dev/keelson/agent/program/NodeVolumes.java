@@ -56,6 +56,7 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, H
   VolumeService start(ApiClient client, Supplier<Optional<Node>> node, EventRecorder events, Closer parts)
       throws IOException {
     homes.keepFree(bytes -> Threshold.least(settings.limits().eviction().hard(), Resource.DISK, bytes).value());
+    homes.knowPods(this::activePods);
     var jobs = parts.add(VolumeJobs.start(this, homes, backups, settings.volumes().bandwidth(), ForwardClock.SYSTEM));
     parts.add(LocalVolumes.start(cluster, client, homes, new LocalVolumes.Host(settings.name(), node), events,
         ForwardClock.SYSTEM, new SecureRandom())).listen(jobs::volumeChanged);

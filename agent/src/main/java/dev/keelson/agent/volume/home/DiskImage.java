@@ -87,7 +87,8 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
     } catch (ToolFailure failed) {
       if (used) {
         throw new IOException("the file system cannot grow while it is in use ("
-            + String.valueOf(failed.getMessage()).replace('\n', ' ') + "); delete the claim's pods to finish", failed);
+            + String.valueOf(failed.getMessage()).replace('\n', ' ')
+            + "); to finish, delete the claim's pod, or scale to 0 and back if several pods use it", failed);
       }
       growUnmounted();
     }

@@ -69,6 +69,12 @@ public final class Gate {
     return !linked(home).isEmpty();
   }
 
+  /** Whether the pods that use a home, if any, are all terminating or gone from the API. */
+  boolean isBeingReleased(Path home, List<Pod> active) throws IOException {
+    var uids = linked(home);
+    return active.stream().filter(pod -> uids.contains(pod.uid())).allMatch(Pod::isDeleting);
+  }
+
   private List<String> linked(Path home) throws IOException {
     return OwnedFiles.entries(pods).stream().filter(pod -> Files.isDirectory(pod) && uses(pod, home))
         .map(pod -> String.valueOf(pod.getFileName())).toList();

@@ -8,14 +8,18 @@ import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.FileSync;
+import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +43,7 @@ public final class Homes {
   /** Keeps two volumes from getting the same free space, and an image from being mounted while it is resized. */
   private final ReentrantLock changing = new ReentrantLock();
   private volatile LongUnaryOperator reserve = _ -> 0;
+  private volatile Optional<Supplier<List<Pod>>> activePods = Optional.empty();
 
   /** For a directory beside that of the pods. */
   public Homes(Path volumes) {
@@ -81,6 +86,11 @@ public final class Homes {
   /** Sets how many bytes volumes must leave free, given the size of the disk. */
   public void keepFree(LongUnaryOperator bytes) {
     reserve = bytes;
+  }
+
+  /** Sets the source of the node's pods that have not terminated, once they are known. */
+  public void knowPods(Supplier<List<Pod>> active) {
+    activePods = Optional.of(active);
   }
 
   /** The bytes that are free, and neither reserved nor part of a quota. */
@@ -167,13 +177,23 @@ public final class Homes {
     return data;
   }
 
-  /** As {@link #open}, after finishing an expansion that had to wait for earlier pods. The caller holds the gate. */
+  /**
+   * As {@link #open}, after finishing an expansion that had to wait for earlier pods. The caller holds the gate.
+   *
+   * @throws IOException also while those pods are terminating: a Deployment starts their successors at once, so the
+   *     volume would never be unused. A pod that keeps running is not awaited, as it may be waiting for this one.
+   */
   public Path openForPod(Path home, boolean sized) throws IOException, InterruptedException {
-    if (sized && image(home).exists() && image(home).bytes() > size(home) && !gate.isUsed(home)) {
-      try {
-        grow(home, image(home).bytes());
-      } catch (IOException failed) {
-        LOG.warn("Failed to expand {}; its pod starts with the old size: {}", home, failed.getMessage());
+    if (sized && image(home).exists() && image(home).bytes() > size(home)) {
+      var active = activePods;
+      if (!gate.isUsed(home)) {
+        try {
+          grow(home, image(home).bytes());
+        } catch (IOException failed) {
+          LOG.warn("Failed to expand {}; its pod starts with the old size: {}", home, failed.getMessage());
+        }
+      } else if (active.isPresent() && gate.isBeingReleased(home, active.get().get())) {
+        throw new IOException("the volume is expanded as soon as its terminating pods have stopped");
       }
     }
     return open(home, sized);

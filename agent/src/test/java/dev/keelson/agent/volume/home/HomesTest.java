@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -123,7 +124,13 @@ final class HomesTest {
     try {
       homes.expand(home, 64L * MIB);
     } catch (IOException unprivileged) {
-      assertTrue(unprivileged.toString().endsWith("delete the claim's pods to finish"), unprivileged::toString);
+      assertTrue(unprivileged.toString().contains("delete the claim's pod"), unprivileged::toString);
+      var old = Pod.empty();
+      old.editMetadata().setUid("u1");
+      homes.knowPods(() -> List.of(old));
+      homes.openForPod(home, true); // a rolling update stops the old pod only when the new one runs
+      old.editMetadata().setDeletionTimestamp(Instant.EPOCH);
+      assertThrows(IOException.class, () -> homes.openForPod(home, true));
     }
     Files.delete(link);
     assertTrue(Files.getFileStore(homes.openForPod(home, true)).getTotalSpace() > 48 * MIB);
