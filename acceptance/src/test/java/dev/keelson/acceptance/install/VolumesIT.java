@@ -147,6 +147,53 @@ final class VolumesIT {
     assertEquals("third\n", site.machine(2).succeeds("cat " + aside.strip() + "/note"));
   }
 
+  @Test
+  void a_claim_that_was_created_again_is_restored_only_after_a_choice() {
+    cluster.create("anew", "local", 2);
+    cluster.in("anew").succeeds("echo first >note");
+    server.succeeds(save("anew") + "; kubectl delete pod,pvc anew");
+    cluster.create("anew", "local", 2);
+    server.succeeds(save("anew"));
+
+    server.refuses("for the backup of a deleted claim", "keelson volumes restore anew");
+    server.succeeds("keelson volumes restore anew --time=$(" + backups("anew", 1) + " | tail -n 1)");
+    server.until("first", "kubectl exec anew -- cat /data/note");
+    server.untilContains("SetAside", "keelson volumes | grep 'default/anew .*iB'");
+    server.succeeds(save("anew") + "; keelson volumes restore anew");
+  }
+
+  @Test
+  void a_restore_of_the_cluster_names_a_volume_that_has_moved_since() {
+    cluster.create("moved", "local", 2);
+    server.succeeds(save("moved") + " before-move.backup; keelson volumes move moved m3");
+    cluster.awaitPod("moved", 3);
+    cluster.in("moved").succeeds("echo newer >note");
+
+    server.refuses("default/moved --from-copy=m3", "keelson restore before-move.backup");
+    server.succeeds("keelson volumes restore moved --from-copy=m3");
+    server.until("newer", "kubectl exec moved -- cat /data/note");
+    cluster.awaitOnlyCopy("moved", 3);
+  }
+
+  @Test
+  void a_sized_claim_is_expanded_under_a_deployment() {
+    cluster.createClaim("grown", "local-sized", "64Mi");
+    server.succeeds("""
+        kubectl apply -f - <<END
+        {apiVersion: apps/v1, kind: Deployment, metadata: {name: grown}, spec: {selector: {matchLabels: {app: grown}},
+          template: {metadata: {labels: {app: grown}}, spec: {terminationGracePeriodSeconds: 5,
+            containers: [{name: c, image: "busybox:1.36", command: [sleep, 1d],
+              volumeMounts: [{name: d, mountPath: /d}]}],
+            volumes: [{name: d, persistentVolumeClaim: {claimName: grown}}]}}}}
+        END
+        kubectl rollout status deployment grown""");
+    cluster.createClaim("grown", "local-sized", "128Mi");
+    server.untilContains("VolumeResize", "kubectl get events --field-selector=involvedObject.name=grown");
+    server.succeeds("kubectl delete pod -l app=grown");
+    server.until("128Mi", "kubectl get pvc grown -o jsonpath='{.status.capacity.storage}'");
+    server.succeeds("kubectl delete deployment grown");
+  }
+
   /** The pod appends to the first and the last file in turn. restic reads 500 others between them. */
   @ParameterizedTest(name = "on m{0}")
   @ValueSource(ints = {2, 3})

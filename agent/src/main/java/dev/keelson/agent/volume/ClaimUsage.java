@@ -49,6 +49,13 @@ public final class ClaimUsage {
     return Map.copyOf(known);
   }
 
+  /** Ends the pause if one of these directories has no result. */
+  public synchronized void hurry(Set<Path> directories) {
+    if (!due.equals(Instant.MAX) && !known.keySet().containsAll(directories)) {
+      due = Instant.MIN;
+    }
+  }
+
   private void count(Set<Path> directories) {
     var began = clock.instant();
     for (var directory : directories) {

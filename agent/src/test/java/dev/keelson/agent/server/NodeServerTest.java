@@ -290,7 +290,7 @@ final class NodeServerTest {
 
     @Override
     public Inventory inventory() {
-      return new Inventory(Map.of("v", 1L), List.of());
+      return new Inventory(Map.of("v", 1L), List.of(), List.of(), Map.of());
     }
 
     @Override

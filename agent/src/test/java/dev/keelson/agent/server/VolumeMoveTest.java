@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.tool.Tools;
@@ -30,6 +31,7 @@ import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -93,6 +95,7 @@ final class VolumeMoveTest {
   private List<X509Certificate> authorities;
   private Peer peer;
   private boolean sized;
+  private Transfer.Work work = new Transfer.Move();
   private VolumeJobs source;
   private VolumeJobs target;
 
@@ -154,7 +157,7 @@ final class VolumeMoveTest {
     assertEquals(7, ((byte[]) Files.getAttribute(home("b").resolve("file"), "user:mark"))[0]);
     assertTrue(Long.parseLong(shell("b", "stat -c %b sparse").strip()) < 1000);
     assertFalse(Files.exists(outside.resolve("new")));
-    assertEquals(new Inventory(Map.of(), List.of()), source.inventory());
+    assertEquals(new Inventory(Map.of(), List.of(), List.of(), Map.of("v", "b")), source.inventory());
     assertEquals(Set.of("v"), target.inventory().used().keySet());
   }
 
@@ -179,7 +182,7 @@ final class VolumeMoveTest {
     enter(Phase.RELEASING, "b");
     run(source, Job.Kind.RETIRE);
     assertEquals(expected, shell("b", "cd mnt/data\n" + LISTING));
-    assertEquals(new Inventory(Map.of(), List.of()), source.inventory());
+    assertEquals(new Inventory(Map.of(), List.of(), List.of(), Map.of("v", "b")), source.inventory());
   }
 
   @Test
@@ -222,7 +225,34 @@ final class VolumeMoveTest {
     source.volumeChanged(Optional.empty(), Optional.of(volume));
     var aside = home("a").resolveSibling(".replaced/v.t");
     awaitFile(aside.resolve("file"));
-    assertEquals(new Inventory(Map.of(), List.of(aside.toString())), source.inventory());
+    var inventory = source.inventory();
+    assertEquals(Map.of(), inventory.used());
+    assertEquals(List.of(aside.toString()), inventory.setAside());
+    assertEquals(List.of(NodeCopy.setAside(aside.toString(), FileTree.footprint(aside).bytes())), inventory.copies());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "v.old"})
+  void an_adopted_copy_survives_an_abort_and_is_in_place_after_the_commit(String setAside) throws Exception {
+    var copy = setAside.isEmpty() ? home("b") : home("b").resolveSibling(".replaced/" + setAside);
+    work = new Transfer.Adopt(setAside);
+    enter(Phase.STOPPING, "a");
+    fails(target, Job.Kind.FLUSH, "no longer exists");
+    Files.writeString(Files.createDirectories(copy).resolve("note"), "newer");
+    run(target, Job.Kind.FLUSH);
+    enter(Phase.ABORTING, "a");
+    run(target, Job.Kind.ABORT);
+
+    enter(Phase.STOPPING, "a");
+    run(source, Job.Kind.SEAL);
+    assertEquals(Map.of("v", home("b").toString()), await(target, job(Job.Kind.FLUSH)).results());
+    enter(Phase.COMMITTED, "b");
+    run(target, Job.Kind.ACTIVATE, Job.Kind.ACTIVATE);
+    enter(Phase.RELEASING, "b");
+    run(source, Job.Kind.RETIRE);
+    run(target, Job.Kind.RETIRE);
+    assertEquals("newer", Files.readString(home("b").resolve("note")));
+    assertTrue(Files.exists(home("a").resolveSibling(".replaced/v.t/file")));
   }
 
   @Test
@@ -274,7 +304,7 @@ final class VolumeMoveTest {
   }
 
   private void enter(Phase phase, String node) {
-    volume = new Transfer("t", Transfer.Kind.MOVE, phase, "a", "b", "", List.of(), false, "", "", false)
+    volume = Transfer.begin("t", work, "a", "b", "").in(phase)
         .annotate(PersistentVolume.of(Yaml.object("""
             metadata: {name: v, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
             spec:

@@ -200,8 +200,7 @@ final class ClaimTest {
     var spec = "{'local': {'path': '" + home + "'}, 'claimRef': {'uid': 'c1'}}";
     var pod = pod("{'name': 'v', 'persistentVolumeClaim': {'claimName': 'c'}}");
     claim(spec);
-    var move =
-        new Transfer("t", Transfer.Kind.MOVE, Transfer.Phase.STOPPING, "n1", "n2", "", List.of(), false, "", "", false);
+    var move = Transfer.begin("t", new Transfer.Move(), "n1", "n2", "").in(Transfer.Phase.STOPPING);
     stage.api.with(ResourceTypes.PERSISTENT_VOLUMES,
         move.annotate(stage.api.get(PersistentVolume.TYPE, ObjectKey.of("pv"))).json().toString());
     assertTrue(stage.refusal(pod).endsWith("is being moved or restored"));

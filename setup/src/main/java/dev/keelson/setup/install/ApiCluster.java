@@ -122,6 +122,17 @@ final class ApiCluster implements Cluster, AutoCloseable {
   }
 
   @Override
+  public Optional<String> serverAhead(MachineFiles files) throws IOException, InterruptedException {
+    if (!Files.exists(files.adminKubeconfig())) {
+      return Optional.empty();
+    }
+    var id = files.memberId().orElse("");
+    try (var servers = allServers(files)) {
+      return servers.ask(view -> view.serverAheadOf(id).isPresent()).view().flatMap(view -> view.serverAheadOf(id));
+    }
+  }
+
+  @Override
   public boolean servesAsNode(MachineFiles files, Identity node, int port) throws IOException {
     if (files.nodeCredentials().isEmpty()) {
       return false;

@@ -37,6 +37,9 @@ interface Cluster {
   /** The number of members, if this machine's server or one that it knows has a majority. */
   Optional<Integer> majority(MachineFiles files) throws IOException, InterruptedException;
 
+  /** A server that responds, and has applied writes that this machine's running server has not. */
+  Optional<String> serverAhead(MachineFiles files) throws IOException, InterruptedException;
+
   /** Whether that address and port have a certificate of this machine's cluster for the node of that name. */
   boolean servesAsNode(MachineFiles files, Identity node, int port) throws IOException;
 

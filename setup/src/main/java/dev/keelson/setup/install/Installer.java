@@ -95,7 +95,7 @@ final class Installer {
         var own = request.as(files.hasMember() ? Role.FIRST_SERVER : Role.JOINING_SERVER);
         install(planner.plan(own), own);
       } else {
-        restoring(request.as(Role.FIRST_SERVER), RestorePlanner::fromOwnData);
+        restoring(request.as(Role.FIRST_SERVER), own -> own.fromOwnData(false));
       }
     }
   }

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
 import dev.keelson.setup.machine.Systemctl;
-import dev.keelson.setup.volumes.MissingVolumes;
+import dev.keelson.setup.volumes.ServerVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +67,10 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--no-volumes", description = "Do not restore the local volumes whose data is missing.")
   private boolean noVolumes;
 
+  @Option(names = "--allow-older", description = ServerVolumes.ALLOW_OLDER_HELP
+      + " Without a backup, use this server's data although another server has more.")
+  private boolean allowsOlder;
+
   @Mixin
   private S3Flags s3 = new S3Flags();
 
@@ -83,7 +87,7 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println("To restore the local volumes of lost machines, run \"keelson volumes restore --missing\".");
     } else {
       var base = SetupFlags.keys(spec).getOrDefault(REPOSITORY, List.of()).stream().findFirst();
-      MissingVolumes.restoreHere(s3, base.map(new VolumeFlags.Base()::convert), out::println);
+      ServerVolumes.restoreMissing(s3, base.map(new VolumeFlags.Base()::convert), allowsOlder, out::println);
     }
     return 0;
   }
@@ -96,6 +100,9 @@ public final class RestoreCommand implements Callable<Integer> {
       throw new UserError("--token-file, --passphrase-file, --allow-outside-files and --replace-cluster are for a"
           + " backup: name its file");
     }
+    if (allowsOlder && noVolumes && file != null) {
+      throw new UserError("with a backup, --allow-older is about volumes: leave out --no-volumes");
+    }
     var request = flags.request(requireNonNull(spec), Action.RESTORE, Role.FIRST_SERVER, Optional.empty());
     // These flags are settings too, and a server refuses them without a bucket for its own backups.
     boolean onlyDownloads = file != null && S3Url.isOne(file) && request.flag("backup-s3-url").isEmpty()
@@ -105,7 +112,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private Plan plan(RestorePlanner planner) throws IOException, InterruptedException {
     if (file == null) {
-      return planner.fromOwnData();
+      return planner.fromOwnData(allowsOlder);
     }
     try (var backup = planner.open(file, s3.or(planner.backupSettings().targets().s3()))) {
       return planner.fromBackup(backup, secret(backup, planner), replacesCluster, allowsOutsideFiles);

@@ -146,8 +146,12 @@ final class RestorePlanner implements AutoCloseable {
         && new RestoredCluster(staging.directory()).hasNode(own.agent("node-name").orElse(""), uid.get()));
   }
 
-  /** After the loss of the majority, for the only server at a new address, and to continue any restore. */
-  Plan fromOwnData() throws IOException, InterruptedException {
+  /**
+   * After the loss of the majority, for the only server at a new address, and to continue any restore.
+   *
+   * @param allowsOlder whether another surviving server may have more writes
+   */
+  Plan fromOwnData(boolean allowsOlder) throws IOException, InterruptedException {
     var config = RestoredConfig.withNames(new RestoredConfig(own, request).withoutJoin(), ownNames());
     var replacement = Replacement.of(Set.of(Part.MEMBER, Part.NODE_CREDENTIALS), Optional.of(""));
     var interrupted = staging.begun();
@@ -163,6 +167,11 @@ final class RestorePlanner implements AutoCloseable {
     if (request.action() == Action.RESTORE && isRestoredAlready()) {
       progress.step("This server has been restored already");
       return plan(config, serverToken(), Optional.empty());
+    }
+    var ahead = request.action() == Action.RESTORE && !allowsOlder ? cluster.serverAhead(files) : Optional.empty();
+    if (ahead.isPresent()) {
+      throw new UserError("the server " + ahead.get() + " has writes that this one lacks: run the command there, or"
+          + " add --allow-older to lose them");
     }
     progress.step("Copying this server's data");
     copyOwnData();

@@ -4,15 +4,16 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
+import dev.keelson.orchestrator.operations.restore.volume.PlacedCopy;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.setup.volumes.Listing;
-import dev.keelson.setup.volumes.Moving;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
       }
       if (PersistentVolumes.localNode(volume).equals(Optional.of(name))) {
         progress.accept("Volume " + (claim.name().isEmpty() ? volume.name() : "of " + claim) + " ("
-            + Listing.size(PersistentVolumes.capacity(volume).value()) + ") is on " + name);
+            + PlacedCopy.size(PersistentVolumes.capacity(volume).value()) + ") is on " + name);
       }
     }
     var claims = claimsOn(name);
@@ -51,9 +52,24 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
     } else if (target.get().equals(name)) {
       throw new UserError(name + " is the node that is removed: give another one with --move-volumes");
     } else {
-      // A move takes other claims along, and the node may get new ones meanwhile.
-      for (; !claims.isEmpty(); claims = claimsOn(name)) {
-        new Moving(client, progress).move(claims.getFirst().key(), target.get());
+      moveAll(name, target.get());
+    }
+  }
+
+  /** The next copy does not wait for the pods of the last to stop, which takes as long as their author likes. */
+  private void moveAll(String node, String target) throws IOException, InterruptedException {
+    var moving = new Moving(client, progress);
+    // The node may get new claims meanwhile.
+    for (var claims = claimsOn(node); !claims.isEmpty(); claims = claimsOn(node)) {
+      var started = new LinkedHashSet<String>();
+      for (var claim : claims) {
+        if (!started.contains(claim.volume().name())) { // a move takes other claims along
+          started.addAll(moving.start(claim.key(), target));
+          moving.followCopy(claim.volume().name());
+        }
+      }
+      for (var volume : started) {
+        moving.follow(volume);
       }
     }
   }

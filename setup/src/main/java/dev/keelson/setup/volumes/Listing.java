@@ -2,33 +2,39 @@ package dev.keelson.setup.volumes;
 
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
+import dev.keelson.orchestrator.operations.restore.volume.Holdings;
+import dev.keelson.orchestrator.operations.restore.volume.PlacedCopy;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.setup.status.TextTable;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The output of {@code keelson volumes}. The names of the components are those in its JSON. */
-public record Listing(List<Row> volumes, List<SetAside> setAside) {
-  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
-
+record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> otherCopies,
+    List<String> silentNodes) {
   /** Unknown texts are empty, and an unknown use is -1. */
   record Row(String claim, String volume, String node, long sizeBytes, long usedBytes, String lastBackup,
       String state) {}
 
   record SetAside(String node, String path) {}
 
+  /** Data that no pod uses. Its claim is empty if neither the store nor the catalog knows its volume. */
+  record OtherCopy(String claim, String volume, String node, String path, long usedBytes, String state) {}
+
   static Listing read(RestClient client) {
-    var holdings = Holdings.read(client, _ -> true);
+    var holdings = Holdings.read(client);
     return of(client.list(PersistentVolume.TYPE, Selection.ALL), new Catalog(client).all(), holdings);
   }
 
@@ -49,13 +55,30 @@ public record Listing(List<Row> volumes, List<SetAside> setAside) {
         rows.values().stream().sorted(Comparator.comparing(Row::claim).thenComparing(Row::volume)).toList(),
         new TreeMap<>(holdings.inventories()).entrySet().stream()
             .flatMap(each -> each.getValue().setAside().stream().map(path -> new SetAside(each.getKey(), path)))
-            .toList());
+            .toList(),
+        holdings.copies().stream().flatMap(each -> other(each, Optional.ofNullable(rows.get(each.copy().volume()))))
+            .sorted(Comparator.comparing(OtherCopy::claim)).toList(),
+        Stream.concat(holdings.down().stream(), holdings.failures().keySet().stream()).sorted().toList());
+  }
+
+  private static Stream<OtherCopy> other(PlacedCopy placed, Optional<Row> row) {
+    var copy = placed.copy();
+    if (copy.role() == NodeCopy.Role.LIVE && row.filter(own -> own.node().equals(placed.node())).isPresent()) {
+      return Stream.of();
+    }
+    return Stream.of(new OtherCopy(row.map(Row::claim).orElse(""), copy.volume(), placed.node(), copy.path(),
+        copy.bytes(), switch (copy.role()) {
+          case LIVE -> "Unused";
+          case SEALED -> "Sealed";
+          case INCOMING -> "Incoming";
+          case SET_ASIDE -> "SetAside";
+        }));
   }
 
   private static String state(PersistentVolume volume, String node, Holdings holdings) {
     var transfer = Transfer.running(volume);
     if (transfer.isPresent()) {
-      return transfer.get().kind() == Transfer.Kind.MOVE ? "Moving" : "Restoring";
+      return transfer.get().isMove() ? "Moving" : "Restoring";
     }
     if (holdings.used(node, volume.name()).isEmpty()) {
       return holdings.isSilent(node) ? "Unreachable" : "Missing";
@@ -64,25 +87,39 @@ public record Listing(List<Row> volumes, List<SetAside> setAside) {
   }
 
   String text() {
-    var list = volumes.isEmpty() ? "There are no local volumes."
+    var parts = new ArrayList<String>();
+    parts.add(volumes.isEmpty() ? "There are no local volumes."
         : table(List.of("CLAIM", "NODE", "SIZE", "USED", "LAST-BACKUP", "STATE"), volumes.stream().map(row -> List.of(
-            row.claim(), row.node(), size(row.sizeBytes()), row.usedBytes() < 0 ? "" : size(row.usedBytes()),
-            row.lastBackup().isEmpty() ? "none" : row.lastBackup(), row.state())));
-    return setAside.isEmpty() ? list : setAside.stream().map(each -> "Set aside on " + each.node() + ": " + each.path())
-        .collect(Collectors.joining("\n", list + "\n\n", ""));
+            row.claim(), row.node(), size(row.sizeBytes()), size(row.usedBytes()),
+            row.lastBackup().isEmpty() ? "none" : row.lastBackup(), row.state()))));
+    if (!otherCopies.isEmpty()) {
+      parts.add("Other copies:\n" + table(List.of("CLAIM", "NODE", "USED", "STATE", "PATH"), otherCopies.stream()
+          .map(copy -> List.of(copy.claim(), copy.node(), size(copy.usedBytes()), copy.state(), copy.path()))));
+    }
+    if (!setAside.isEmpty()) { // for scripts, which read these lines since 0.2.0
+      parts.add(setAside.stream().map(each -> "Set aside on " + each.node() + ": " + each.path())
+          .collect(Collectors.joining("\n")));
+    }
+    if (!silentNodes.isEmpty() && !volumes.isEmpty()) {
+      parts.add("Nodes that did not respond may have more copies: " + String.join(", ", silentNodes));
+    }
+    return String.join("\n\n", parts);
   }
 
-  static String table(List<String> header, Stream<List<String>> body) {
+  /** The output of {@code keelson volumes backups}. */
+  static String text(ClaimBackups backups) {
+    return table(List.of("TIME", "SNAPSHOT", "NODE", "REPOSITORY", "CLAIM", "SIZE"), backups.records().stream()
+        .flatMap(record -> record.copies().stream().map(copy -> List.of(copy.time(), copy.snapshot(), copy.node(),
+            copy.base() + "/" + record.volume(), backups.isCurrent(record) ? "current" : "deleted",
+            size(copy.bytes())))));
+  }
+
+  private static String table(List<String> header, Stream<List<String>> body) {
     return TextTable.of(header, body.map(row -> row.stream().map(cell -> cell.isEmpty() ? "-" : cell).toList()))
         .stripTrailing();
   }
 
-  public static String size(long bytes) {
-    double amount = bytes / 1024.0;
-    int unit = 0;
-    for (; amount >= 1024 && unit < UNITS.size() - 1; unit++) {
-      amount /= 1024;
-    }
-    return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit));
+  private static String size(long bytes) {
+    return bytes < 0 ? "" : PlacedCopy.size(bytes);
   }
 }

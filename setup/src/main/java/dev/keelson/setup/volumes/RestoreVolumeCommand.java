@@ -6,11 +6,13 @@ import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
+import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
+import dev.keelson.orchestrator.operations.restore.volume.Restoring;
+import dev.keelson.orchestrator.operations.restore.volume.Wanted;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
@@ -55,6 +57,17 @@ final class RestoreVolumeCommand implements Callable<Integer> {
       description = "Use the newest backup up to this time, such as 2027-01-31T12:00:00Z (default: the newest).")
   private @Nullable String time;
 
+  @Option(names = "--snapshot", paramLabel = "ID",
+      description = "Use the backup with this snapshot, from \"keelson volumes backups\".")
+  private @Nullable String snapshot;
+
+  @Option(names = "--from-copy", paramLabel = "NODE[:PATH]",
+      description = "Instead of a backup, use a copy that \"keelson volumes\" lists. The claim moves to that node.")
+  private @Nullable String copy;
+
+  @Option(names = "--allow-older", description = ServerVolumes.ALLOW_OLDER_HELP)
+  private boolean allowsOlder;
+
   @Option(names = "--to", paramLabel = "NEW",
       description = "Create this claim, and leave the original alone (default: restore in place).")
   private @Nullable String into;
@@ -76,28 +89,56 @@ final class RestoreVolumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (missing ? Stream.of(claim, time, into, node).anyMatch(Objects::nonNull) : claim == null) {
-      throw new ParameterException(requireNonNull(spec).commandLine(),
-          missing ? "--missing cannot be combined with CLAIM, --time, --to or --node" : "give a claim, or --missing");
-    }
+    checkFlags();
     var volumes = requireNonNull(parent);
-    var until = until();
+    var wanted = wanted();
     volumes.run(client -> {
-      var restoring = new Restoring(client, s3.or(configured()), Optional.ofNullable(repository), volumes::print);
+      var restoring =
+          new Restoring(client, s3.or(configured()), Optional.ofNullable(repository), allowsOlder, volumes::print);
       if (claim == null) {
         new MissingVolumes(restoring, SystemTime.CLOCK).restore();
+        return;
+      }
+      var key = VolumesCommand.claim(claim, "default");
+      if (copy != null) {
+        restoring.adopt(key, copy);
       } else {
-        var key = VolumesCommand.claim(claim, "default");
-        restoring.restore(key, until, Optional.ofNullable(into).map(to -> VolumesCommand.claim(to, key.namespace())),
+        restoring.restore(key, wanted, Optional.ofNullable(into).map(to -> VolumesCommand.claim(to, key.namespace())),
             node == null ? "" : VolumesCommand.node(node));
       }
     });
     return 0;
   }
 
-  private Instant until() {
+  private void checkFlags() {
+    if (missing && isAnyGiven(claim, time, snapshot, copy, into, node)) {
+      throw mistake("--missing cannot be combined with CLAIM, --time, --snapshot, --from-copy, --to or --node");
+    }
+    if (!missing && claim == null) {
+      throw mistake("give a claim, or --missing");
+    }
+    if (time != null && snapshot != null) {
+      throw mistake("--time cannot be combined with --snapshot");
+    }
+    if (copy != null && (allowsOlder || isAnyGiven(time, snapshot, into, node, repository))) {
+      throw mistake("--from-copy cannot be combined with --to, --node or flags that choose a backup");
+    }
+  }
+
+  private static boolean isAnyGiven(@Nullable String... values) {
+    return Stream.of(values).anyMatch(Objects::nonNull);
+  }
+
+  private ParameterException mistake(String text) {
+    return new ParameterException(requireNonNull(spec).commandLine(), text);
+  }
+
+  private Wanted wanted() {
+    if (snapshot != null) {
+      return VolumesCommand.snapshot(snapshot);
+    }
     try {
-      return time == null ? Instant.MAX : OffsetDateTime.parse(time).toInstant();
+      return time == null ? new Wanted.Newest() : new Wanted.Until(OffsetDateTime.parse(time).toInstant());
     } catch (DateTimeParseException malformed) {
       throw new UserError("--time=" + time + " is not a time with a zone: write it as 2027-01-31T12:00:00Z", malformed);
     }
@@ -107,6 +148,6 @@ final class RestoreVolumeCommand implements Callable<Integer> {
   private S3Flags configured() {
     return Optional.ofNullable(config).or(() -> Optional.of(MachineLayout.SYSTEM.config())
             .filter(usual -> !requireNonNull(parent).namesCluster() && Files.isReadable(usual)))
-        .map(Restoring::s3Settings).orElseGet(S3Flags::new);
+        .map(ServerVolumes::s3Settings).orElseGet(S3Flags::new);
   }
 }

@@ -7,7 +7,10 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
+import dev.keelson.orchestrator.operations.restore.volume.Wanted;
 import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.operations.volume.Transfers;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.RecordJson;
@@ -16,7 +19,6 @@ import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,7 +40,8 @@ import picocli.CommandLine.Spec;
     subcommands = RestoreVolumeCommand.class,
     description = {
         "Lists, moves and restores local volumes.",
-        "Without a subcommand, it lists their claims with node, size, use and last backup."
+        "Without a subcommand, it lists their claims with node, size, use and last backup, and all other copies of"
+            + " their data."
     },
     footer = {"", "Example: sudo keelson volumes move shop/data-db-0 worker-2"})
 public abstract class VolumesCommand implements Callable<Integer> {
@@ -77,21 +80,24 @@ public abstract class VolumesCommand implements Callable<Integer> {
   }
 
   @Command(name = "backups", mixinStandardHelpOptions = true,
-      description = "Lists the backups of a claim, the newest first.")
+      description = "Lists the backups of a claim, the newest first, and then those of deleted claims of its name.")
   void backups(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim)
       throws IOException, InterruptedException {
     var key = claim(claim, "default");
-    run(client -> print(ClaimBackups.of(new Catalog(client).all(), key).text()));
+    run(client -> print(Listing.text(ClaimBackups.read(client, key))));
   }
 
   @Command(name = "password", mixinStandardHelpOptions = true,
       description = "Prints the password of the restic repository with a claim's newest backup.")
-  void password(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim)
+  void password(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim,
+      @Option(names = "--snapshot", paramLabel = "ID", description = "Use the repository of this snapshot (default:"
+          + " that of the first one in \"keelson volumes backups\").") @Nullable String snapshot)
       throws IOException, InterruptedException {
     var key = claim(claim, "default");
     run(client -> {
-      var catalog = new Catalog(client);
-      print(catalog.password(ClaimBackups.of(catalog.all(), key).until(Instant.MAX).volume()));
+      var backups = ClaimBackups.read(client, key);
+      var record = snapshot == null ? backups.records().getFirst() : backups.choose(snapshot(snapshot));
+      print(new Catalog(client).password(record.volume()));
     });
   }
 
@@ -122,6 +128,13 @@ public abstract class VolumesCommand implements Callable<Integer> {
       throw new UserError("\"" + text + "\" is not the name of a claim: write it as NAMESPACE/NAME");
     }
     return key;
+  }
+
+  static Wanted snapshot(String id) {
+    if (id.isEmpty()) {
+      throw new UserError("--snapshot is empty: \"keelson volumes backups\" lists the snapshots");
+    }
+    return new Wanted.Snapshot(id);
   }
 
   static String node(String name) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** What a cluster knows: its keys, which are real, its tokens and its nodes. */
@@ -41,6 +42,7 @@ final class FakeCluster {
   final Set<String> runningMembers = new HashSet<>();
 
   boolean hasMajority = true;
+  Optional<String> serverAhead = Optional.empty();
   final Map<String, String> settings = new HashMap<>();
   final List<String> servers = new ArrayList<>(List.of("https://10.0.0.1:6443"));
 

@@ -274,6 +274,11 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
+  public Optional<String> serverAhead(MachineFiles files) {
+    return cluster.serverAhead;
+  }
+
+  @Override
   public List<String> servers(Verified verified) {
     return cluster.servers;
   }

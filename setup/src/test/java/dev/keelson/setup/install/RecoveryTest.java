@@ -305,6 +305,17 @@ final class RecoveryTest {
   }
 
   @Test
+  void a_server_that_is_behind_another_survivor_needs_a_flag() throws Exception {
+    machine.run("restore", backup, tokenFlag);
+    start(machine.layout.serverData()).close();
+    cluster.hasMajority = false;
+    cluster.serverAhead = Optional.of("m3");
+    refused("the server m3 has writes that this one lacks", "restore");
+    machine.run("restore", "--allow-older");
+    assertEquals(1, replacedMembers().size());
+  }
+
+  @Test
   void bad_input_changes_nothing() throws Exception {
     refused("give that token with --token-file", "restore", backup);
     refused("has no usable data", "restore");

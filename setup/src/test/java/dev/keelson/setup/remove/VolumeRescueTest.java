@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -36,6 +37,14 @@ final class VolumeRescueTest {
       return Optional.of("");
     });
     assertEquals(List.of("n2", "n2"), api.transfers.stream().map(Transfer::target).toList());
+  }
+
+  @Test
+  @Timeout(60)
+  void pods_that_are_slow_to_stop_do_not_delay_the_next_move() throws Exception {
+    api.slowClaim = "a";
+    rescue.run(node, _ -> Optional.of("n2"));
+    assertEquals(List.of("Moved shop/a to n2", "Moved shop/b to n2"), lines.subList(lines.size() - 2, lines.size()));
   }
 
   @Test

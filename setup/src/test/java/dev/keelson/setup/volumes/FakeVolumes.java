@@ -13,24 +13,34 @@ import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An API with nodes and local volumes in the namespace shop, in which each transfer ends at once. */
 public final class FakeVolumes implements Transport {
   public final RestClient client = new RestClient(this);
   public final List<Transfer> transfers = new ArrayList<>();
   public boolean transfersFail;
+  /** Its pods stop only when the next transfer has begun. */
+  public String slowClaim = "";
 
   private final Map<String, ObjectNode> objects = new TreeMap<>();
   private final Map<String, Inventory> inventories = new HashMap<>();
+  private @Nullable Transfer slow;
+
+  public FakeVolumes() {
+    put("namespaces", Yaml.object("metadata: {name: shop}"));
+  }
 
   /** Adds a node that has the data of these claims. */
   public Node node(String name, boolean isReady, String... claims) {
@@ -39,9 +49,20 @@ public final class FakeVolumes implements Transport {
          status: {nodeInfo: {kubeletVersion: v1}, conditions: [{type: Ready, status: '%s'}]}}
         """.formatted(name, NodeCredentials.VERIFIABLE, LocalStorage.ROOM, isReady ? "True" : "Unknown")));
     put("nodes", node.tree());
-    inventories.put(name,
-        new Inventory(Stream.of(claims).collect(Collectors.toMap(claim -> "pv-" + claim, _ -> 2048L)), List.of()));
+    var used = Stream.of(claims).collect(Collectors.toMap(claim -> "pv-" + claim, _ -> 2048L));
+    inventories.put(name, new Inventory(used, List.of(), List.of(), Map.of())); // as an agent of 0.2.0 does
     return node;
+  }
+
+  void report(String node, Map<String, String> movedTo, NodeCopy... copies) {
+    var used = Stream.of(copies).filter(copy -> copy.role() == NodeCopy.Role.LIVE)
+        .collect(Collectors.toMap(NodeCopy::volume, NodeCopy::bytes));
+    var setAside = Stream.of(copies).filter(copy -> copy.role() == NodeCopy.Role.SET_ASIDE).map(NodeCopy::path);
+    inventories.put(node, new Inventory(used, setAside.toList(), List.of(copies), movedTo));
+  }
+
+  void delete(String path) {
+    objects.remove(path);
   }
 
   void silence(String node) {
@@ -65,9 +86,20 @@ public final class FakeVolumes implements Transport {
 
   /** Adds a backup from that day of January 2027. */
   public void backUp(String claim, int day) {
-    var _ = new Catalog(client).password("pv-" + claim);
-    new Catalog(client).add(volume(claim, "n1"), Map.of(),
-        new Copy(claim + day, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false));
+    backUp(volume(claim, "n1"), claim + day, day);
+  }
+
+  /** The same for a claim of that name that was deleted. */
+  void backUpEarlier(String claim, int day) {
+    var volume = volume(claim, "n1");
+    volume.editMetadata().setName("pv-earlier");
+    backUp(volume, "earlier" + day, day);
+  }
+
+  void backUp(PersistentVolume volume, String snapshot, int day) {
+    var _ = new Catalog(client).password(volume.name());
+    new Catalog(client).add(volume, Map.of(),
+        new Copy(snapshot, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false));
   }
 
   private void put(String resource, ObjectNode object) {
@@ -76,7 +108,7 @@ public final class FakeVolumes implements Transport {
 
   @Override
   public Answer send(Request request) {
-    var path = request.target().replaceAll("^/api/v1/(namespaces/[^/]+/)?|\\?.*", "");
+    var path = request.target().replaceAll("^/api/v1/(namespaces/(shop|kube-system)/)?|\\?.*", "");
     var parts = path.split("/", -1);
     if (path.endsWith("/proxy/volumes")) {
       var inventory = inventories.get(parts[1]);
@@ -100,8 +132,14 @@ public final class FakeVolumes implements Transport {
   private PersistentVolume finish(PersistentVolume volume) {
     var transfer = Transfer.of(volume).orElseThrow();
     transfers.add(transfer);
-    return transfersFail ? transfer.with(Transfer.Phase.FAILED, "the disk is full").annotate(volume)
-        : transfer.with(Transfer.Phase.DONE, "").annotate(volume(volume.spec().claimRef().name(), transfer.target()));
+    if (volume.spec().claimRef().name().equals(slowClaim)) {
+      slow = transfer;
+      return transfer.in(Transfer.Phase.STOPPING).annotate(volume);
+    }
+    Optional.ofNullable(slow).ifPresent(last ->
+        put("persistentvolumes", last.in(Transfer.Phase.DONE).annotate(volume(slowClaim, last.target())).tree()));
+    return transfersFail ? transfer.in(Transfer.Phase.FAILED, new Transfer.Failed("the disk is full")).annotate(volume)
+        : transfer.in(Transfer.Phase.DONE).annotate(volume(volume.spec().claimRef().name(), transfer.target()));
   }
 
   @Override

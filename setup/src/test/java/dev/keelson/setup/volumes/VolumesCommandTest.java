@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
+import dev.keelson.orchestrator.operations.restore.volume.Restoring;
 import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
@@ -18,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -72,6 +78,8 @@ final class VolumesCommandTest {
         shop/far   n2    1.0 GiB  -        none                  Unreachable
         shop/lost  n1    1.0 GiB  -        none                  Missing
         shop/old   -     1.0 GiB  -        2027-01-02T00:00:00Z  Deleted
+
+        Nodes that did not respond may have more copies: n2
         """, out.toString());
     run("-o json");
     assertPrinted("\"usedBytes\" : 2048");
@@ -81,7 +89,7 @@ final class VolumesCommandTest {
   @Test
   void plain_restic_gets_the_repository_and_the_password() {
     run("backups shop/db");
-    assertPrinted("REPOSITORY\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db\n");
+    assertPrinted("REPOSITORY  CLAIM    SIZE\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  1.0 GiB\n");
     run("password shop/db");
     assertPrinted("\n" + new Catalog(api.client).password("pv-db") + "\n");
   }
@@ -104,11 +112,29 @@ final class VolumesCommandTest {
       "restore shop/db --time=monday, is not a time", "restore shop/db --time=2026-01-01T00:00:00Z, are newer",
       "restore shop/db --to=db, already exists", "move a/b/c n1, not the name of a claim", "-o yaml, text or json",
       "move shop/db ../x, not the name of a node", "-o json backups shop/db, only for the list",
-      "cancel shop/db, is not being moved"})
+      "cancel shop/db, is not being moved", "restore shop/db --snapshot=db, more than one snapshot",
+      "restore shop/db --snapshot=x, no snapshot", "restore shop/db --from-copy=n2, no node reports a copy",
+      "restore shop/db --from-copy=n1, upgrade its agent", "restore shop/db --from-copy=n1 --to=x, cannot be combined",
+      "restore shop/db --to=gone/new, kubectl create namespace gone"})
   void a_mistake_starts_nothing(String words, String error) {
     assertNotEquals(0, run(words));
     assertPrinted(error);
     assertEquals(List.of(), api.transfers);
+  }
+
+  private void restoreMissing(boolean allowsOlder) throws InterruptedException {
+    new MissingVolumes(new Restoring(api.client, new S3Flags(), Optional.empty(), allowsOlder, out::write), () -> {
+      now = now.plusSeconds(60);
+      return now;
+    }).restore();
+  }
+
+  private List<Transfer.Work> work() {
+    return api.transfers.stream().map(Transfer::work).toList();
+  }
+
+  private static Transfer.Restore restore(String volume, String... snapshots) {
+    return new Transfer.Restore(volume, List.of(snapshots));
   }
 
   @Test
@@ -121,14 +147,124 @@ final class VolumesCommandTest {
       api.backUp(claim, 1);
     });
     api.claim("unsaved", "n2");
-    var missing = new MissingVolumes(new Restoring(api.client, new S3Flags(), Optional.empty(), out::write), () -> {
-      now = now.plusSeconds(60);
-      return now;
-    });
-    assertThrows(UserError.class, missing::restore);
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    assertPrinted("Failed to restore shop/wiped: node n3 is Ready");
+    assertEquals(List.of(), api.transfers);
+    assertThrows(UserError.class, () -> restoreMissing(true));
     assertEquals(List.of("pv-down", "pv-removed", "pv-wiped"), api.transfers.stream().map(Transfer::origin).toList());
+    assertPrinted("shop/down: newer data may be on nodes that do not respond (n2, n3)");
     assertPrinted("Failed to restore shop/busy: node n3 is Ready");
     assertPrinted("Kept the data of shop/db on n1");
     assertPrinted("shop/unsaved has no backup");
+  }
+
+  @Test
+  @Timeout(60)
+  void pods_that_are_slow_to_stop_do_not_delay_the_next_restore() throws Exception {
+    api.node("n1", true);
+    api.claim("web", "n1");
+    api.backUp("web", 1);
+    api.slowClaim = "db";
+    restoreMissing(false);
+    assertPrinted("Restored shop/db on n1 from the backup of 2027-01-03T00:00:00ZRestored shop/web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LIVE, /v/pv-db, n2, ''", "SET_ASIDE, /v/.replaced/pv-db.t, n2:/v/.replaced/pv-db.t, pv-db.t",
+      "SEALED, /v/.held/pv-db.t, n2:/v/.held/pv-db.t, pv-db.t"})
+  void a_copy_on_another_node_stops_a_restore_and_can_be_used(NodeCopy.Role role, String path, String location,
+      String name) {
+    api.node("n1", true);
+    api.node("n2", true);
+    api.report("n2", Map.of(), new NodeCopy("pv-db", role, path, 4096));
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    assertPrinted("shop/db: node n2 has a copy in " + path + " (4.0 KiB)");
+    assertPrinted("keelson volumes restore shop/db --from-copy=" + location + "\"");
+    assertNotEquals(0, run("restore shop/db"));
+    assertEquals(0, run("restore shop/db --from-copy=" + location));
+    assertEquals(List.of(new Transfer.Adopt(name)), work());
+    assertPrinted("Restored shop/db on n2 from the copy on that node");
+  }
+
+  @Test
+  void a_second_live_copy_is_not_passed_over() throws Exception {
+    api.node("n2", true, "db");
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    restoreMissing(true);
+    assertPrinted("Kept the data of shop/db on n1");
+  }
+
+  @Test
+  void a_node_that_got_the_data_and_is_unknown_stops_a_restore() throws Exception {
+    api.report("n1", Map.of("pv-db", "n9"));
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    assertPrinted("shop/db: its data was moved to node n9");
+    assertEquals(List.of(), work());
+    restoreMissing(true);
+    assertEquals(List.of(restore("pv-db", "db3", "db1")), work());
+  }
+
+  @Test
+  void data_that_a_restore_has_replaced_does_not_stop_the_next() throws Exception {
+    run("restore shop/db");
+    api.report("n1", Map.of(), NodeCopy.setAside("/v/.replaced/pv-db." + api.transfers.getFirst().id(), 1));
+    restoreMissing(false);
+    assertEquals(List.of(restore("pv-db", "db3"), restore("pv-db", "db3")), work());
+  }
+
+  @Test
+  void the_list_has_the_copies_that_no_pod_uses() {
+    api.node("n2", true);
+    api.report("n2", Map.of(), new NodeCopy("pv-db", NodeCopy.Role.LIVE, "/v/pv-db", 4096),
+        NodeCopy.setAside("/v/.replaced/pv-db.t", 1 << 20), new NodeCopy("pv-x", NodeCopy.Role.LIVE, "/v/pv-x", -1));
+    run("");
+    assertPrinted("""
+        Other copies:
+        CLAIM    NODE  USED     STATE     PATH
+        -        n2    -        Unused    /v/pv-x
+        shop/db  n2    4.0 KiB  Unused    /v/pv-db
+        shop/db  n2    1.0 MiB  SetAside  /v/.replaced/pv-db.t
+
+        Set aside on n2: /v/.replaced/pv-db.t
+        """);
+  }
+
+  @Test
+  void a_reused_name_needs_a_choice_until_the_chosen_data_is_backed_up() {
+    api.backUpEarlier("db", 2);
+    assertNotEquals(0, run("restore shop/db"));
+    assertPrinted("--time=2027-01-02T00:00:00Z for the backup of a deleted claim");
+    run("restore shop/db --time=2027-01-02T00:00:00Z");
+    api.node("n1", true);
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    api.backUp(api.client.get(PersistentVolume.TYPE, ObjectKey.of("pv-db")), "db4", 4);
+    run("restore shop/db");
+    assertEquals(List.of(restore("pv-earlier", "earlier2"), restore("pv-db", "db4")), work());
+    run("password shop/db --snapshot=earlier");
+    assertPrinted(new Catalog(api.client).password("pv-earlier"));
+  }
+
+  @Test
+  void the_retained_data_of_a_deleted_claim_is_named() {
+    api.delete("persistentvolumeclaims/db");
+    assertNotEquals(0, run("restore shop/db"));
+    assertPrinted("of the deleted claim's volume pv-db, which may be newer");
+  }
+
+  @Test
+  void the_newest_backup_is_the_last_one_whatever_the_clock_said() {
+    api.backUp("db", 2);
+    run("restore shop/db");
+    run("restore shop/db --time=2027-01-03T00:00:00Z");
+    assertNotEquals(0, run("restore shop/db --time=2027-01-04T00:00:00Z"));
+    assertPrinted("the recorded times do not tell");
+    assertEquals(List.of(restore("pv-db", "db2"), restore("pv-db", "db3")), work());
+  }
+
+  @Test
+  void a_failed_restore_offers_the_older_backup() {
+    api.transfersFail = true;
+    assertNotEquals(0, run("restore shop/db"));
+    assertPrinted("--allow-older takes the newest that still exists, and --snapshot=db1");
   }
 }

@@ -26,7 +26,7 @@ record CleanupPlan(Optional<Transfer> last, String node, boolean isHere) {
       case INCOMING -> own.isPresent() && !hasSucceeded(own.get()) ? Action.DELETE : Action.SET_ASIDE;
       case HELD -> {
         if (own.isPresent() && hasSucceeded(own.get())) {
-          yield own.get().kind() == Transfer.Kind.MOVE && hasLeft() ? Action.DELETE : Action.SET_ASIDE;
+          yield own.get().isMove() && hasLeft() ? Action.DELETE : Action.SET_ASIDE;
         }
         yield isHere && !hasHome ? Action.PUT_BACK : Action.SET_ASIDE;
       }

@@ -3,6 +3,7 @@ package dev.keelson.agent.volume.job;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.WriteGuard;
+import dev.keelson.base.TextFile;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.FileSync;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -13,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +23,8 @@ import org.slf4j.LoggerFactory;
 record Copies(Homes homes, Surroundings node) {
   private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
   private static final String REPLACED = ".replaced";
+  /** Has a file for each volume that has left, with the name of the node that got it. */
+  private static final String MOVED = ".moved";
 
   Path path(Spare spare) {
     return homes.directory().resolve(spare.role().directory).resolve(spare.fileName());
@@ -47,6 +52,27 @@ record Copies(Homes homes, Surroundings node) {
 
   List<String> replaced() throws IOException {
     return names(REPLACED).stream().map(name -> homes.directory().resolve(REPLACED, name).toString()).toList();
+  }
+
+  /** The home, or else the copy of that volume that was sealed or set aside under this name. */
+  Path surviving(String volume, String setAside) throws IOException {
+    if (!setAside.isEmpty() && (!setAside.startsWith(volume + ".") || setAside.contains("/"))) {
+      throw new IOException(setAside + " is not a copy of volume " + volume);
+    }
+    if (setAside.isEmpty()) {
+      return homes.home(volume);
+    }
+    return Spare.parse(setAside, Spare.Role.HELD).filter(this::has).map(this::path)
+        .orElse(homes.directory().resolve(REPLACED, setAside));
+  }
+
+  /** Where volumes went. After a restore of the cluster, the store may no longer know that. */
+  Map<String, String> movedTo() throws IOException {
+    var targets = new TreeMap<String, String>();
+    for (var volume : names(MOVED).stream().filter(JobRules::isLabel).toList()) {
+      targets.put(volume, TextFile.textIfExists(homes.directory().resolve(MOVED, volume)).strip());
+    }
+    return targets;
   }
 
   private List<String> names(String below) throws IOException {
@@ -84,13 +110,15 @@ record Copies(Homes homes, Surroundings node) {
   }
 
   /** Makes a copy the one that pods use, unless that has happened. */
-  void activate(Spare spare) throws IOException, InterruptedException {
-    if (has(spare)) {
+  void activate(Spare spare, Path copy) throws IOException, InterruptedException {
+    var home = homes.home(spare.volume());
+    if (Files.isDirectory(copy) && !copy.equals(home)) {
       setHomeAside(spare.volume(), spare.transfer());
-      rename(path(spare), homes.home(spare.volume()));
+      rename(copy, home);
     } else if (!hasHome(spare.volume())) {
-      throw new IOException("the new copy " + path(spare) + " is missing; use \"keelson volumes restore\"");
+      throw new IOException("the new copy " + copy + " is missing; use \"keelson volumes restore\"");
     }
+    Files.deleteIfExists(homes.directory().resolve(MOVED, spare.volume()));
   }
 
   void cleanUp(String volume, CleanupPlan plan) throws IOException, InterruptedException {
@@ -99,7 +127,7 @@ record Copies(Homes homes, Surroundings node) {
       if (spare.volume().equals(volume)) {
         switch (plan.of(spare, hasHome(volume))) {
           case DELETE -> delete(spare);
-          case PUT_BACK -> activate(spare);
+          case PUT_BACK -> activate(spare, path(spare));
           case SET_ASIDE ->
               setAside(path(spare), spare.fileName() + (spare.role() == Spare.Role.HELD ? "" : ".incoming"));
         }
@@ -107,6 +135,10 @@ record Copies(Homes homes, Surroundings node) {
     }
     if (plan.hasLeft()) {
       setHomeAside(volume, plan.last().map(Transfer::id).filter(JobRules::isLabel).orElse("left"));
+      // Last, because a volume may have been moved off a full disk.
+      var note = homes.directory().resolve(MOVED, volume);
+      createParent(note);
+      AtomicFile.writePublic(note, plan.last().orElseThrow().target() + "\n");
     }
   }
 

@@ -3,16 +3,21 @@ package dev.keelson.agent.volume.job;
 import dev.keelson.agent.volume.ClaimUsage;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.NodeCopy.Role;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /** Lists and measures the data on this node. It reads the disk only on request. */
 final class Stock {
@@ -39,19 +44,42 @@ final class Stock {
   }
 
   Inventory inventory() throws IOException, InterruptedException {
-    var volumes = new HashMap<Path, String>();
-    copies.volumes().forEach(name -> volumes.put(Homes.data(copies.homes().home(name), sized.contains(name)), name));
-    var _ = usage.of(volumes.keySet());
+    var found = list();
+    var directories = found.stream().map(this::data).collect(Collectors.toSet());
+    usage.hurry(directories);
+    var _ = usage.of(directories);
     var thread = measuring.get();
     if (thread.isPresent()) {
       var _ = thread.get().join(WAIT_MAX);
     }
-    var known = usage.of(volumes.keySet());
+    var known = usage.of(directories);
+    var measured = found.stream().map(copy -> new NodeCopy(copy.volume(), copy.role(), copy.path(),
+        Optional.ofNullable(known.get(data(copy))).map(footprint -> footprint.bytes()).orElse(-1L))).toList();
     var used = new TreeMap<String, Long>();
     // Sealed data is not lost, and must not be restored as missing.
-    copies.spares().stream().filter(spare -> spare.role() == Spare.Role.HELD)
-        .forEach(spare -> used.put(spare.volume(), -1L));
-    volumes.forEach((data, name) -> used.put(name, known.containsKey(data) ? known.get(data).bytes() : -1));
-    return new Inventory(used, copies.replaced());
+    measured.stream().filter(copy -> copy.role() == Role.SEALED).forEach(copy -> used.put(copy.volume(), -1L));
+    measured.stream().filter(copy -> copy.role() == Role.LIVE).forEach(copy -> used.put(copy.volume(), copy.bytes()));
+    return new Inventory(used, copies.replaced(), measured, copies.movedTo());
+  }
+
+  private List<NodeCopy> list() throws IOException {
+    var found = new ArrayList<NodeCopy>();
+    for (var name : copies.volumes()) {
+      found.add(new NodeCopy(name, Role.LIVE, copies.homes().home(name).toString(), -1));
+    }
+    for (var spare : copies.spares()) {
+      if (spare.role() != Spare.Role.PARTIAL) {
+        found.add(new NodeCopy(spare.volume(), spare.role() == Spare.Role.HELD ? Role.SEALED : Role.INCOMING,
+            copies.path(spare).toString(), -1));
+      }
+    }
+    copies.replaced().forEach(path -> found.add(NodeCopy.setAside(path, -1)));
+    return found;
+  }
+
+  /** A disk image that is not mounted counts with its whole size. */
+  private Path data(NodeCopy copy) {
+    var data = Homes.data(Path.of(copy.path()), sized.contains(copy.volume()));
+    return Files.isDirectory(data) ? data : Path.of(copy.path());
   }
 }

@@ -8,6 +8,8 @@ import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -45,16 +47,31 @@ final class TransferWork {
       case SEAL -> seal(incoming.as(Spare.Role.HELD), progress);
       case SEND_LAST -> sender.sendLast(job, progress);
       case FLUSH -> {
-        if (transfer.kind() == Transfer.Kind.MOVE && !drain(item.volume())) {
-          throw new IOException("the last pass failed, or the agent has restarted since; start the move again");
-        }
-        WriteGuard.sync(copies.homes().open(copies.path(incoming), item.sized()));
+        flush(transfer, item, incoming);
         return Map.of(item.volume(), Homes.data(copies.homes().home(item.volume()), item.sized()).toString());
       }
-      case ACTIVATE -> copies.activate(incoming);
+      case ACTIVATE -> copies.activate(incoming, newCopy(transfer, incoming));
       default -> throw new IllegalArgumentException(job.kind() + " is not a step of a transfer");
     }
     return Map.of();
+  }
+
+  /** An adopted copy stays where it is until the commit, because an abort deletes the incoming one. */
+  private Path newCopy(Transfer transfer, Spare incoming) throws IOException {
+    return transfer.work() instanceof Transfer.Adopt(var setAside) ? copies.surviving(incoming.volume(), setAside)
+        : copies.path(incoming);
+  }
+
+  private void flush(Transfer transfer, Item item, Spare incoming) throws IOException, InterruptedException {
+    var copy = newCopy(transfer, incoming);
+    if (transfer.isMove() && !drain(item.volume())) {
+      throw new IOException("the last pass failed, or the agent has restarted since; start the move again");
+    }
+    if (!(transfer.work() instanceof Transfer.Adopt)) {
+      WriteGuard.sync(copies.homes().open(copy, item.sized()));
+    } else if (!Files.isDirectory(copy)) {
+      throw new IOException(copy + " no longer exists; choose a copy that \"keelson volumes\" lists");
+    }
   }
 
   private String restore(Job job, Spare incoming, Consumer<String> progress) throws IOException, InterruptedException {

@@ -24,9 +24,10 @@ final class CleanupPlanTest {
       "MOVE,    FAILED,    b, false, old, INCOMING, false, SET_ASIDE",
       "MOVE,    DONE,      b, true,  t,   INCOMING, true,  SET_ASIDE",
       "MOVE,    DONE,      b, true,  old, PARTIAL,  true,  DELETE"})
-  void data_is_deleted_only_if_another_copy_is_known_to_be_valid(Transfer.Kind kind, Phase phase, String node,
+  void data_is_deleted_only_if_another_copy_is_known_to_be_valid(String kind, Phase phase, String node,
       boolean isHere, String id, Spare.Role role, boolean hasHome, CleanupPlan.Action expected) {
-    var transfer = new Transfer("t", kind, phase, "a", "b", "", List.of(), false, "", "", false);
+    var work = kind.equals("MOVE") ? new Transfer.Move() : new Transfer.Restore("v", List.of());
+    var transfer = Transfer.begin("t", work, "a", "b", "").in(phase);
     var plan = new CleanupPlan(Optional.of(transfer), node, isHere);
     assertEquals(expected, plan.of(new Spare("v", id, role), hasHome));
   }

@@ -16,7 +16,8 @@ final class CachedReads implements Transport {
   @Override
   public Answer send(Request request) {
     var segments = request.target().replace('?', '/').split("/", -1);
-    var answers = byResource.computeIfAbsent(segments[segments[3].equals("namespaces") ? 5 : 3], _ -> new HashMap<>());
+    boolean isNamespaced = request.target().matches("/api/v1/namespaces/[^/?]+/.*");
+    var answers = byResource.computeIfAbsent(segments[isNamespaced ? 5 : 3], _ -> new HashMap<>());
     if (request.method().equals("GET")) {
       return answers.computeIfAbsent(request.target(), _ -> api.send(request));
     }

@@ -113,7 +113,7 @@ final class ModelAgent {
         held += home;
         home = "";
       }
-      replaced += transfer.kind() == Transfer.Kind.RESTORE ? held : "";
+      replaced += transfer.isMove() ? "" : held;
       held = "";
     }
   }

@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,11 +27,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TransferKillsTest {
   private static final String VOLUME = "data";
 
+  enum Kind { MOVE, RESTORE }
+
   enum Fault { DRIVER_DIES, DRIVER_IS_OVERTAKEN, AGENTS_RESTART, SOURCE_DIES, TARGET_DIES, JOB_FAILS, USER_CANCELS }
 
   @ParameterizedTest
   @CsvSource({"MOVE,b", "RESTORE,a", "RESTORE,b"})
-  void exactly_one_complete_copy_is_in_use(Transfer.Kind kind, String target, @TempDir Path directory)
+  void exactly_one_complete_copy_is_in_use(Kind kind, String target, @TempDir Path directory)
       throws IOException, InterruptedException {
     try (var api = LiveApi.start(directory)) {
       var nodes = new TwoNodes(api, new CachedReads(api.server().transport(User.SERVER)));
@@ -49,7 +50,7 @@ final class TransferKillsTest {
         }
         boolean mayAbort = switch (fault) {
           case DRIVER_DIES, DRIVER_IS_OVERTAKEN -> false;
-          case AGENTS_RESTART, SOURCE_DIES -> kind == Transfer.Kind.MOVE;
+          case AGENTS_RESTART, SOURCE_DIES -> kind == Kind.MOVE;
           case TARGET_DIES, JOB_FAILS, USER_CANCELS -> true;
         };
         assertEquals(mayAbort ? Set.of("DONE", "FAILED") : Set.of("DONE"), results, fault.name());
@@ -63,7 +64,7 @@ final class TransferKillsTest {
 
   private static final class Run {
     private final TwoNodes nodes;
-    private final Transfer.Kind kind;
+    private final Kind kind;
     private final String target;
     private final Fault fault;
     private final int at;
@@ -73,7 +74,7 @@ final class TransferKillsTest {
     private String acknowledged = "live";
     private String replaced = "";
 
-    Run(TwoNodes nodes, Transfer.Kind kind, String target, Fault fault, int at) {
+    Run(TwoNodes nodes, Kind kind, String target, Fault fault, int at) {
       this.nodes = nodes;
       this.kind = kind;
       this.target = target;
@@ -86,7 +87,7 @@ final class TransferKillsTest {
       nodes.clear();
       nodes.deploy(VOLUME);
       agent("a").inUse = true;
-      assertEquals(List.of(VOLUME), kind == Transfer.Kind.MOVE
+      assertEquals(List.of(VOLUME), kind == Kind.MOVE
           ? nodes.transfers().move(TwoNodes.CLAIM, target) : List.of(nodes.restore(TwoNodes.CLAIM, target)));
       nodes.beforeWrite = () -> {
         checkAndAppend();
@@ -118,13 +119,17 @@ final class TransferKillsTest {
       var driver = nodes.driver(VOLUME);
       for (int step = 0; step < 40; step++) {
         try {
-          if (driver.step() == TransferSteps.Next.NEVER) {
+          var next = driver.step();
+          if (next == TransferSteps.Next.NEVER) {
             return;
+          }
+          if (next == TransferSteps.Next.AFTER_BACKOFF) {
+            revive(); // after the commit, the driver waits for the target
           }
         } catch (Killed _) {
           driver = nodes.driver(VOLUME);
-        } catch (IOException | Refusal _) {
-          revive(); // after the commit, the driver waits for the target
+        } catch (Refusal conflict) {
+          assertTrue(Agents.isTransient(conflict), name);
         } catch (InterruptedException interrupted) {
           throw new IllegalStateException(interrupted);
         }
@@ -193,7 +198,7 @@ final class TransferKillsTest {
       var state = nodes.state(VOLUME);
       if (!committed && state.transfer().phase() == Phase.COMMITTED) {
         committed = true;
-        if (kind == Transfer.Kind.RESTORE) {
+        if (kind == Kind.RESTORE) {
           replaced = acknowledged;
           acknowledged = ModelAgent.BACKUP;
         }

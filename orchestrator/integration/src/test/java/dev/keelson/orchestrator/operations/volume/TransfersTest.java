@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -28,6 +29,7 @@ import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +46,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TransfersTest {
   private static final ObjectKey CLAIM = TwoNodes.CLAIM;
@@ -96,13 +100,85 @@ final class TransfersTest {
     assertEquals(List.of(Phase.STOPPING, Phase.STOPPING), driveTo(Phase.DONE, "data", "log"));
     nodes.agent("a", "log").failsNextJob = true;
     assertEquals(List.of(Phase.FAILED, Phase.FAILED), driveTo(Phase.DONE, "data", "log"));
-    assertFails("claim default/log cannot move: node a: SEAL FAILED", () -> nodes.transfers().await("data", _ -> { }));
+    assertFails("claim default/log cannot move: node a: SEAL FAILED", () -> nodes.await("data"));
 
     nodes.agent("a", "log").inUse = false;
     nodes.transfers().move(CLAIM, "b");
     assertEquals(List.of(Phase.DONE, Phase.DONE), driveTo(Phase.DONE, "data", "log"));
     assertEquals("b", VolumeClaims.selectedNode(nodes.admin.get(PersistentVolumeClaim.TYPE, CLAIM)));
     assertEquals(2, nodes.admin.list(Event.TYPE, Selection.ofFields("reason=VolumeMoved")).size());
+  }
+
+  /** The volume "data" leads, because of its name. */
+  @ParameterizedTest
+  @CsvSource({"true, DONE, b", "false, FAILED, a"})
+  void nothing_splits_the_claims_of_a_pod_between_their_commits(boolean leaderCommits, Phase end, String node)
+      throws Exception {
+    nodes.deploy("data", "log");
+    nodes.transfers().move(CLAIM, "b");
+    driveTo(Phase.STOPPING, "data", "log");
+    assertEquals(List.of(Phase.STOPPING), driveTo(Phase.COMMITTED, "log"));
+    var log = new ObjectKey("default", "log");
+    if (leaderCommits) {
+      assertEquals(List.of(Phase.COMMITTED), driveTo(Phase.COMMITTED, "data"));
+      assertThrows(UserError.class, () -> nodes.transfers().cancel(log));
+    } else {
+      nodes.transfers().cancel(log);
+    }
+    nodes.agent("b", "log").restart(); // which would fail its RECEIVE
+    assertEquals(List.of(end, end), driveTo(Phase.DONE, "data", "log"));
+    assertEquals(List.of("live", "live"), List.of(nodes.agent(node, "data").home, nodes.agent(node, "log").home));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, DONE", "false, FAILED"})
+  void a_command_that_is_killed_between_the_claims_of_a_pod_moves_all_or_none(boolean isRepeated, Phase end)
+      throws Exception {
+    nodes.deploy("data", "log");
+    var writes = new AtomicLong();
+    nodes.beforeWrite = () -> assertNotEquals(4, writes.incrementAndGet());
+    assertThrows(AssertionError.class, () -> nodes.transfers().move(CLAIM, "b"));
+    assertEquals(List.of(Phase.COPYING), driveTo(Phase.DONE, "data"));
+    if (isRepeated) {
+      assertEquals(List.of(end, end), driveTo(end, nodes.transfers().move(CLAIM, "").toArray(String[]::new)));
+    } else {
+      var driver = nodes.driver("data");
+      nodes.pass(Agents.SILENCE_MAX.plusSeconds(1));
+      driver.step();
+      assertEquals(List.of(end), driveTo(end, "data"));
+    }
+  }
+
+  @Test
+  void a_move_is_refused_if_its_pod_would_stay_pending() {
+    nodes.deploy(pod -> pod.editSpec().editContainers().getFirst().editResources().editRequests().texts()
+        .put("cpu", "2"), "data");
+    assertFails("pod default/app would not be scheduled on node b (Insufficient cpu)",
+        () -> nodes.transfers().move(CLAIM, "b"));
+  }
+
+  @Test
+  void neither_a_grace_period_nor_a_finalizer_keeps_a_transfer_from_its_data() throws Exception {
+    nodes.deploy(pod -> {
+      pod.editSpec().setTerminationGracePeriodSeconds(3_600_000);
+      pod.editMetadata().setFinalizers(List.of("example.com/forever"));
+    }, "data");
+    nodes.transfers().move(CLAIM, "b");
+    driveTo(Phase.STOPPING, "data");
+    nodes.agent("a", "data").inUse = true;
+    nodes.driver("data").step();
+    assertEquals(ClaimPods.GRACE_MAX.toSeconds(),
+        nodes.admin.get(Pod.TYPE, TwoNodes.POD).metadata().deletionGracePeriodSeconds().orElseThrow());
+    nodes.admin.delete(Pod.TYPE, TwoNodes.POD, Deletion.usual().graceSeconds(0));
+    nodes.agent("a", "data").inUse = false;
+    for (int step = 0; step < 4; step++) {
+      nodes.driver("data").step();
+    }
+    assertEquals(TransferSteps.Next.AFTER_BACKOFF, nodes.driver("data").step());
+    var transfer = nodes.state("data").transfer();
+    assertTrue(transfer.status() instanceof Transfer.Retrying(var cause) && cause.contains("example.com/forever"));
+    assertEquals("", nodes.agent("a", "data").held);
+    assertEquals(List.of(Phase.DONE), driveTo(Phase.DONE, "data"));
   }
 
   @Test
@@ -150,7 +226,7 @@ final class TransfersTest {
     var volume = nodes.restore(NEW, "b");
     var asked = new AtomicBoolean();
     try (var _ = TransferDriver.start(new RestClient(nodes), () -> asked.getAndSet(true), new Random(1))) {
-      nodes.transfers().await(volume, _ -> { });
+      nodes.await(volume);
     }
     var claim = nodes.admin.get(PersistentVolumeClaim.TYPE, NEW);
     assertEquals(volume, claim.spec().volumeName());
@@ -170,7 +246,7 @@ final class TransfersTest {
     nodes.deploy("data");
     new Catalog(nodes.admin).add(nodes.admin.get(PersistentVolume.TYPE, ObjectKey.of("data")), Map.of(), TwoNodes.COPY);
     assertEquals(List.of(Phase.FAILED), driveTo(Phase.DONE, nodes.restore(CLAIM, "")));
-    assertFails("the key to the backups of volumes, is missing", () -> nodes.transfers().await("data", _ -> { }));
+    assertFails("the key to the backups of volumes, is missing", () -> nodes.await("data"));
     assertEquals(List.of(), nodes.admin.list(ResourceTypes.SECRETS, Selection.ALL).items());
   }
 
@@ -194,7 +270,7 @@ final class TransfersTest {
     assertTrue(nodes.admin.get(PersistentVolumeClaim.TYPE, NEW).isDeleting());
     assertTrue(nodes.state(volume).volume().isDeleting());
     nodes.remove(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of(volume));
-    assertFails("node b: RESTORE FAILED", () -> nodes.transfers().await(volume, _ -> { }));
+    assertFails("node b: RESTORE FAILED", () -> nodes.await(volume));
   }
 
   @Test
@@ -228,7 +304,7 @@ final class TransfersTest {
     assertThrows(Refusal.class, () -> state.write(volume -> TransferState.locate(volume.copy(), "a", "/b")));
     assertThrows(Refusal.class, () -> state.write(volume -> TransferState.locate(volume.copy(), "b", "/a")));
     assertThrows(Refusal.class, () -> state.write(
-        volume -> TransferState.locate(state.transfer().with(Phase.COMMITTED, "").annotate(volume), "c", "/b")));
+        volume -> TransferState.locate(state.transfer().in(Phase.COMMITTED).annotate(volume), "c", "/b")));
   }
 
   @Test
@@ -251,7 +327,7 @@ final class TransfersTest {
     var newer = new Copy("s2", "2026-01-01T00:00:00.5Z", "/backups", "other", "a", 1, false);
     nodes.beforeWrite = () -> other.add(volume, Map.of(), newer);
     one.add(volume, Map.of(), TwoNodes.COPY);
-    assertEquals(List.of(newer, TwoNodes.COPY), other.all().getFirst().copies());
+    assertEquals(List.of(TwoNodes.COPY, newer), other.all().getFirst().copies());
     other.remove("data", Set.of("s1"));
     assertEquals(List.of(newer), other.all().getFirst().copies());
     other.remove("data", Set.of("s2"));

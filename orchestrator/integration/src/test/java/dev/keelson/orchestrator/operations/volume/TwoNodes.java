@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A real API server with the nodes a and b, whose agents are models. Volumes are named like their claims. */
 final class TwoNodes implements Transport {
@@ -62,7 +63,10 @@ final class TwoNodes implements Transport {
     for (var node : List.of("a", "b")) {
       admin.create(ResourceTypes.NODES, "", Yaml.object("""
           metadata: {name: %s, annotations: {keelson.dev/verify-serving-certificate: "true"}}
-          status: {addresses: [{type: InternalIP, address: 127.0.0.1}], conditions: [{type: Ready, status: "True"}]}
+          status:
+            allocatable: {cpu: 1, pods: 9}
+            addresses: [{type: InternalIP, address: 127.0.0.1}]
+            conditions: [{type: Ready, status: "True"}]
           """.formatted(node)));
     }
   }
@@ -87,7 +91,12 @@ final class TwoNodes implements Transport {
 
   /** Creates claims on node a, and a pod without a controller that uses them. */
   void deploy(String... claims) {
+    deploy(_ -> { }, claims);
+  }
+
+  void deploy(Consumer<Pod> edit, String... claims) {
     var pod = Pod.of(Yaml.object("{metadata: {name: app}, spec: {nodeName: a, containers: [{name: c, image: i}]}}"));
+    edit.accept(pod);
     for (var name : claims) {
       admin.create(PersistentVolume.TYPE, "", TransferState.locate(PersistentVolume.of(Yaml.object("""
           metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
@@ -116,6 +125,10 @@ final class TwoNodes implements Transport {
     var from = new BackupRecord("data", "default", "data", "local", List.of("ReadWriteOnce"), false,
         Map.of("app", "db"), List.of(COPY));
     return transfers().restore(from, from.copies(), into, node, Repository.NONE);
+  }
+
+  void await(String volume) throws IOException, InterruptedException {
+    new TransferWatch(admin, volume, _ -> { }).awaitEnd();
   }
 
   TransferSteps driver(String volume) {
@@ -153,7 +166,8 @@ final class TwoNodes implements Transport {
       return new Answer(isOutdated ? 404 : 503, new byte[0]);
     }
     if (reads) {
-      return new Answer(200, RecordJson.write(new Inventory(Map.of("data", -1L, "log", -1L), List.of())));
+      var used = Map.of("data", -1L, "log", -1L);
+      return new Answer(200, RecordJson.write(new Inventory(used, List.of(), List.of(), Map.of())));
     }
     var job = RecordJson.parse(new String(request.body(), UTF_8), Job.class);
     var volume = job.items().getFirst().volume();

@@ -1,7 +1,5 @@
 package dev.keelson.orchestrator.volume.data;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.RecordJson;
 import java.util.List;
@@ -11,26 +9,58 @@ import java.util.Optional;
  * The state of a move or restore, in an annotation of the PersistentVolume. It remains there as the result.
  *
  * @param source the node that had the volume; empty for a new claim
- * @param origin the PersistentVolume whose repository a restore reads
- * @param snapshots the candidates of a restore, best first; from STOPPING on, the one that was restored
- * @param newClaim whether the transfer creates the claim and the volume
  * @param version a resource version from the start of the transfer, which reveals a later restore of the cluster
- * @param message the progress or the error
- * @param waiting whether the work of the phase is done, and only the other volumes of the pods are missing
  */
-public record Transfer(String id, Kind kind, Phase phase, String source, String target, String origin,
-    List<String> snapshots, boolean newClaim, String version, String message, boolean waiting) {
+public record Transfer(String id, Work work, String source, String target, String version, Phase phase, Status status) {
   public static final String ANNOTATION = "keelson.dev/transfer";
-
-  /** Where the data comes from: another node, or a backup. */
-  public enum Kind { MOVE, RESTORE }
 
   /** The old copy is the valid one until COMMITTED, and the new copy from then on. */
   public enum Phase { COPYING, STOPPING, COMMITTED, RELEASING, ABORTING, DONE, FAILED }
 
-  public Transfer {
-    requireNonNull(kind, "kind");
-    requireNonNull(phase, "phase");
+  /** Where the data comes from. */
+  public sealed interface Work {}
+
+  /** From the source. */
+  public record Move() implements Work {}
+
+  /**
+   * From a backup.
+   *
+   * @param origin the PersistentVolume whose repository is read
+   * @param snapshots the candidates, best first; from STOPPING on, the one that was restored
+   */
+  public record Restore(String origin, List<String> snapshots) implements Work {}
+
+  /**
+   * From a copy that is on the target already.
+   *
+   * @param setAside the name of its directory among those that were set aside; empty if it is in its usual place
+   */
+  public record Adopt(String setAside) implements Work {}
+
+  /** How the present phase is going. */
+  public sealed interface Status {}
+
+  /** The work of the phase is not done yet. Its progress may be empty. */
+  public record Working(String progress) implements Status {}
+
+  /** The work of the phase is done, and only the other volumes of the pods are missing. */
+  public record Waiting() implements Status {}
+
+  /** The new copy is durable and gets this path. Another volume of the pods decides whether it is committed. */
+  public record Prepared(String path) implements Status {}
+
+  /** A step after the commit has failed, and is repeated. */
+  public record Retrying(String cause) implements Status {}
+
+  /** The transfer is being undone, or has been. */
+  public record Failed(String cause) implements Status {}
+
+  /** The status of DONE. */
+  public record Succeeded(String result) implements Status {}
+
+  public static Transfer begin(String id, Work work, String source, String target, String version) {
+    return new Transfer(id, work, source, target, version, Phase.COPYING, new Working(""));
   }
 
   /** The running or last transfer of a volume. */
@@ -45,7 +75,8 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
   /** Empty if the annotation is malformed: one edited volume must not stop a scheduler or an agent. */
   public static Optional<Transfer> parse(String annotation) {
     try {
-      return annotation.isEmpty() ? Optional.empty() : Optional.of(RecordJson.parse(annotation, Transfer.class));
+      return annotation.isEmpty() ? Optional.empty()
+          : Optional.of(RecordJson.parse(annotation, StoredTransfer.class).transfer());
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
@@ -55,9 +86,23 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
   public static boolean holds(PersistentVolume volume) {
     return of(volume).filter(transfer -> switch (transfer.phase) {
       case STOPPING, COMMITTED -> true;
-      case COPYING, ABORTING -> transfer.newClaim;
+      case COPYING, ABORTING -> transfer.newClaim();
       case RELEASING, DONE, FAILED -> false;
     }).isPresent();
+  }
+
+  public boolean isMove() {
+    return work instanceof Move;
+  }
+
+  /** Whether the transfer creates the claim and the volume. */
+  public boolean newClaim() {
+    return source.isEmpty();
+  }
+
+  /** The PersistentVolume whose repository the transfer reads; empty if it reads none. */
+  public String origin() {
+    return work instanceof Restore restore ? restore.origin() : "";
   }
 
   public boolean isFinished() {
@@ -68,24 +113,42 @@ public record Transfer(String id, Kind kind, Phase phase, String source, String 
     return phase == Phase.COPYING || phase == Phase.STOPPING;
   }
 
-  public Transfer with(Phase next, String text) {
-    return new Transfer(id, kind, next, source, target, origin, snapshots, newClaim, version, text, false);
+  public boolean isCommitted() {
+    return phase == Phase.COMMITTED || phase == Phase.RELEASING || phase == Phase.DONE;
   }
 
-  public Transfer asWaiting() {
-    return new Transfer(id, kind, phase, source, target, origin, snapshots, newClaim, version,
-        "waiting for the other volumes of its pods", true);
+  /** The status in words; may be empty. */
+  public String message() {
+    return switch (status) {
+      case Working(var progress) -> progress;
+      case Waiting _, Prepared _ -> "waiting for the other volumes of its pods";
+      case Retrying(var cause) -> cause;
+      case Failed(var cause) -> cause;
+      case Succeeded(var result) -> result;
+    };
+  }
+
+  /** At the beginning of a phase. */
+  public Transfer in(Phase next) {
+    return in(next, new Working(""));
+  }
+
+  public Transfer in(Phase next, Status how) {
+    return new Transfer(id, work, source, target, version, next, how);
+  }
+
+  public Transfer with(Status how) {
+    return in(phase, how);
   }
 
   public Transfer withSnapshot(String snapshot) {
-    return new Transfer(id, kind, phase, source, target, origin, List.of(snapshot), newClaim, version, message,
-        waiting);
+    return new Transfer(id, new Restore(origin(), List.of(snapshot)), source, target, version, phase, status);
   }
 
   /** Returns a copy of the volume with this state. */
   public PersistentVolume annotate(PersistentVolume volume) {
     var annotated = volume.copy();
-    annotated.editMetadata().editAnnotations().put(ANNOTATION, RecordJson.write(this).toString());
+    annotated.editMetadata().editAnnotations().put(ANNOTATION, RecordJson.write(StoredTransfer.of(this)).toString());
     return annotated;
   }
 }

@@ -41,9 +41,9 @@ final class VolumeJsonTest {
       "ABORTING,false,true", "DONE,false,false", "FAILED,false,false"})
   void the_annotation_holds_pods_while_no_copy_is_in_place(Transfer.Phase phase, boolean existing, boolean created) {
     for (boolean newClaim : List.of(false, true)) {
-      var transfer =
-          new Transfer("t", Transfer.Kind.RESTORE, phase, "a", "b", "pv", List.of(), newClaim, "1", "", false);
-      assertEquals(newClaim ? created : existing, Transfer.holds(transfer.annotate(PersistentVolume.empty())));
+      var transfer = Transfer.begin("t", new Transfer.Restore("pv", List.of()), newClaim ? "" : "a", "b", "1");
+      assertEquals(newClaim ? created : existing,
+          Transfer.holds(transfer.in(phase).annotate(PersistentVolume.empty())));
     }
   }
 
@@ -53,5 +53,21 @@ final class VolumeJsonTest {
     assertEquals(Audit.NONE, record.audit());
     assertEquals(0, record.copies().getFirst().revision());
     assertEquals(Handling.NONE, RecordJson.parse("{\"volume\":\"pv\"}", Item.class).handling());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MOVE,COPYING,5%,false,Working", "MOVE,STOPPING,waiting for the other volumes of its pods,true,Waiting",
+      "RESTORE,COMMITTED,'',false,Working", "RESTORE,RELEASING,no quota (will retry),false,Retrying",
+      "MOVE,ABORTING,cancelled,false,Failed", "RESTORE,DONE,restored,false,Succeeded"})
+  void a_transfer_of_0_2_0_is_read_and_written_back(String kind, String phase, String message, boolean waiting,
+      String status) {
+    var fields = """
+        {"id":"t","kind":"%s","phase":"%s","source":"a","target":"b",%s,"newClaim":false,"version":"7",\
+        "message":"%s","waiting":%s""".formatted(kind, phase, kind.equals("MOVE")
+            ? "\"origin\":\"\",\"snapshots\":[]" : "\"origin\":\"pv\",\"snapshots\":[\"s\"]", message, waiting);
+    var transfer = Transfer.parse(fields + "}").orElseThrow();
+    assertEquals(status, transfer.status().getClass().getSimpleName());
+    assertEquals(fields + ",\"path\":\"\",\"setAside\":\"\"}",
+        transfer.annotate(PersistentVolume.empty()).annotation(Transfer.ANNOTATION));
   }
 }

@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.operations.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The members of a cluster as one server sees them.
@@ -30,6 +32,14 @@ public record ServerView(String url, JsonNode status) {
   /** The id of the server's own member. */
   public String self() {
     return status.path("self").asText();
+  }
+
+  /** The responding server that has applied the most entries, if that is more than this member has. */
+  public Optional<String> serverAheadOf(String id) {
+    ToLongFunction<ClusterMember> applied = member -> member.report().path("appliedIndex").asLong(-1);
+    var own = members().stream().filter(member -> member.id().equals(id)).mapToLong(applied).findAny().orElse(-1);
+    return members().stream().filter(member -> own >= 0 && member.isVotingServer() && applied.applyAsLong(member) > own)
+        .max(Comparator.comparingLong(applied)).map(ClusterMember::name);
   }
 
   public List<ClusterMember> members() {

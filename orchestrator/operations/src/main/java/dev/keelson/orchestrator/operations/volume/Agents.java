@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the volume endpoints of agents through the API server's node proxy. */
 public record Agents(RestClient client) {
@@ -31,8 +32,26 @@ public record Agents(RestClient client) {
 
   private static final int TEXT_MAX = 1_000;
 
+  /** Why a request to an agent has no result. The message is meant for the user. */
+  abstract static sealed class Failure extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Failure(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** The job has failed, or cannot be sent. */
+  static final class Refused extends Failure {
+    private static final long serialVersionUID = 1;
+
+    Refused(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
   /** The agent did not respond, so the job may or may not be running. */
-  static final class Silent extends IOException {
+  static final class Silent extends Failure {
     private static final long serialVersionUID = 1;
 
     Silent(String node, RuntimeException cause) {
@@ -41,7 +60,7 @@ public record Agents(RestClient client) {
   }
 
   /** The agent is of a release without volume jobs. */
-  static final class Outdated extends IOException {
+  public static final class Outdated extends Failure {
     private static final long serialVersionUID = 1;
 
     Outdated(String node, Refusal cause) {
@@ -94,16 +113,16 @@ public record Agents(RestClient client) {
   }
 
   /** Starts the job unless the agent knows it. Blocks for a second if it is still running; throws if it has failed. */
-  JobState poll(String node, Job job) throws IOException, InterruptedException {
+  JobState poll(String node, Job job) throws Failure, InterruptedException {
     boolean hasSecrets = !job.peer().token().isEmpty() || !job.repository().environment().isEmpty()
         || job.items().stream().anyMatch(item -> !item.password().isEmpty());
     if (hasSecrets && !isVerifiable(call(node, () -> client.get(Node.TYPE, ObjectKey.of(node))))) {
-      throw new IOException(unverifiable(node));
+      throw new Refused(unverifiable(node), null);
     }
     var state =
         call(node, () -> RecordJson.read(client.post(path(node) + "/jobs", RecordJson.write(job)), JobState.class));
     if (state.state() == JobState.State.FAILED) {
-      throw new IOException("node " + node + ": " + printable(state.message()));
+      throw new Refused("node " + node + ": " + printable(state.message()), null);
     }
     var results = new HashMap<>(state.results());
     results.computeIfPresent("warning", (_, text) -> printable(text));
@@ -146,7 +165,7 @@ public record Agents(RestClient client) {
     }
   }
 
-  private <T> T call(String node, Supplier<T> request) throws IOException, InterruptedException {
+  private <T> T call(String node, Supplier<T> request) throws Failure, InterruptedException {
     try {
       return request.get();
     } catch (Unreachable unreachable) {
@@ -159,12 +178,12 @@ public record Agents(RestClient client) {
         throw new Silent(node, refusal);
       }
       if (refusal.code() != 404 && refusal.code() != 413) {
-        throw new IOException("the request to node " + node + " was refused: " + refusal.text(), refusal);
+        throw new Refused("the request to node " + node + " was refused: " + refusal.text(), refusal);
       }
       throw client.find(Node.TYPE, ObjectKey.of(node)).isPresent() ? new Outdated(node, refusal)
-          : new IOException("node " + node + " does not exist; restore its volumes on another node", refusal);
+          : new Refused("node " + node + " does not exist; restore its volumes on another node", refusal);
     } catch (IllegalArgumentException malformed) {
-      throw new IOException("node " + node + " sent a malformed response; run the same release on it", malformed);
+      throw new Refused("node " + node + " sent a malformed response; run the same release on it", malformed);
     }
   }
 

@@ -19,15 +19,12 @@ import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
@@ -87,19 +84,21 @@ public record Catalog(ApiClient client) {
     return client.create(Secret.TYPE, NAMESPACE, secret);
   }
 
-  /** Replaces an entry for the same snapshot. */
+  /** Adds the newest copy, whatever its time says. An entry for the same snapshot is replaced where it stands. */
   public void add(PersistentVolume volume, Map<String, String> claimLabels, Copy copy) {
     var _ = Conflicts.retry(() -> {
       var stored = client.find(ConfigMap.TYPE, key(volume.name()));
-      var others = stored.stream().flatMap(map -> read(map).copies().stream())
-          .filter(other -> !other.snapshot().equals(copy.snapshot()));
-      var copies = Stream.concat(Stream.of(copy), others)
-          .sorted(Comparator.comparing((Copy each) -> Instant.parse(each.time())).reversed()).toList();
+      var copies = new ArrayList<>(stored.map(map -> read(map).copies()).orElse(List.of()));
+      copies.replaceAll(other -> other.snapshot().equals(copy.snapshot()) ? copy : other);
+      if (!copies.contains(copy)) {
+        copies.addFirst(copy);
+      }
       var claim = volume.spec().claimRef();
       var map = withRecord(stored.orElseGet(ConfigMap::empty), new BackupRecord(volume.name(), claim.namespace(),
           claim.name(), PersistentVolumes.storageClass(volume), List.copyOf(volume.spec().accessModes().texts()),
           LocalStorage.isSized(volume), claimLabels, copies,
-          stored.map(old -> read(old).audit().withoutProblem()).orElse(Audit.NONE)));
+          stored.map(old -> read(old).audit().withoutProblem()).orElse(Audit.NONE),
+          RestoreHistory.of(volume).predecessors(volume.name())));
       return stored.isPresent() ? client.update(ConfigMap.TYPE, map) : client.create(ConfigMap.TYPE, NAMESPACE, map);
     });
   }

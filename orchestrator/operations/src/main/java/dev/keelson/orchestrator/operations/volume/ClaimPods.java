@@ -4,15 +4,19 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.operations.volume.TransferTask.StopPods;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Finds, stops and recreates the pods that use a claim. */
 record ClaimPods(RestClient client, ObjectKey claim) {
+  /** Backups lack a volume while its pods stop, so their authors must not choose that time freely. */
+  static final Duration GRACE_MAX = Duration.ofMinutes(30);
+
   /** The pods that use the claim and have not ended. */
   List<Pod> users() {
     return active().stream().filter(pod -> claims(pod).contains(claim.name())).toList();
@@ -30,44 +34,55 @@ record ClaimPods(RestClient client, ObjectKey claim) {
         .filter(name -> !name.isEmpty()).toList();
   }
 
-  /**
-   * Deletes the pods on some nodes, after saving those without a controller.
-   *
-   * @param isLost whether a node will not confirm that its pods have stopped
-   */
-  void stop(TransferSecret secret, Predicate<String> onNode, Predicate<String> isLost) {
+  /** Deletes pods, after saving those without a controller. */
+  Outcome stop(TransferSecret secret, StopPods which, String target) {
     for (var pod : users()) {
       var node = pod.spec().nodeName();
-      if (node.isEmpty() || !onNode.test(node)) {
+      if (node.isEmpty() || (which == StopPods.OFF_TARGET && node.equals(target))) {
         continue;
       }
       if (!pod.isDeleting() && pod.controller().isEmpty()) {
         secret.save(pod.copy().removeStatus());
       }
-      if (isLost.test(node)) {
+      long grace = (pod.isDeleting() ? pod.metadata().deletionGracePeriodSeconds()
+          : pod.spec().terminationGracePeriodSeconds()).orElse(0);
+      if (which != StopPods.ALL && !node.equals(target) && !new Agents(client).isUp(node)) {
         delete(pod, Deletion.usual().graceSeconds(0));
+      } else if (grace > GRACE_MAX.toSeconds()) {
+        delete(pod, Deletion.usual().graceSeconds(GRACE_MAX.toSeconds()));
       } else if (!pod.isDeleting()) {
         delete(pod, Deletion.usual());
       }
     }
+    return Outcome.DONE;
   }
 
-  /** Creates the saved pods again. False while one of them is still terminating. */
-  boolean recreate(TransferSecret secret) {
-    boolean all = true;
+  /** Creates the saved pods again, each as soon as its predecessor is gone. */
+  Outcome recreate(TransferSecret secret) {
+    var outcome = Outcome.DONE;
     for (var json : secret.pods().values()) {
       var saved = Pod.of(json);
       var present = client.find(Pod.TYPE, ObjectKey.of(saved));
       if (present.isEmpty()) {
         create(saved);
       } else if (present.get().uid().equals(saved.uid()) && present.get().isDeleting()) {
-        all = false;
-        if (!new Agents(client).isUp(saved.spec().nodeName())) {
-          delete(saved, Deletion.usual().graceSeconds(0));
-        }
+        outcome = awaitRemoval(present.get());
       }
     }
-    return all;
+    return outcome;
+  }
+
+  /** A finalizer may stay forever. As an error, it ends the commands that wait for the transfer. */
+  private Outcome awaitRemoval(Pod pod) {
+    var finalizers = pod.metadata().finalizers();
+    if (!finalizers.isEmpty() && pod.metadata().deletionGracePeriodSeconds().orElse(0) == 0) {
+      return new Outcome.Refused("pod " + ObjectKey.of(pod) + " cannot be created again until the old one has lost its"
+          + " finalizers " + String.join(", ", finalizers));
+    }
+    if (!new Agents(client).isUp(pod.spec().nodeName())) {
+      delete(pod, Deletion.usual().graceSeconds(0));
+    }
+    return new Outcome.Pending("");
   }
 
   private void create(Pod saved) {

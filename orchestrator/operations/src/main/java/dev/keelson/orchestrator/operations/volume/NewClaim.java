@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,7 @@ final class NewClaim {
     return TransferState.locate(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
   }
 
-  static void ensure(TransferState state, Map<String, String> labels) throws IOException {
+  static Outcome ensure(TransferState state, Map<String, String> labels) {
     var volume = state.volume();
     var present = state.client().find(PersistentVolumeClaim.TYPE, state.claim());
     if (present.isEmpty() && volume.spec().claimRef().uid().isEmpty()) {
@@ -55,8 +54,10 @@ final class NewClaim {
           .setAccessModes(volume.spec().accessModes()).editResources().setRequests(volume.spec().capacity());
       state.client().create(PersistentVolumeClaim.TYPE, state.claim().namespace(), claim);
     } else if (present.filter(claim -> isOwn(state, claim)).isEmpty()) {
-      throw new IOException("another client has created or deleted claim " + state.claim() + "; repeat the restore");
+      return new Outcome.Refused(
+          "another client has created or deleted claim " + state.claim() + "; repeat the restore");
     }
+    return Outcome.DONE;
   }
 
   static void delete(TransferState state) {

@@ -23,8 +23,9 @@ import java.util.Set;
  * @param source where they are now, or empty
  * @param bytes the room that they need
  * @param pods see {@link ClaimGroup#pods}
+ * @param fit empty for a restore, whose data is better on a full node than nowhere
  */
-record TargetPlan(String source, long bytes, List<Pod> pods) {
+record TargetPlan(String source, long bytes, List<Pod> pods, Optional<PodFit> fit) {
   /** These remain for a moment on a node that has become Ready. */
   private static final Set<String> READINESS_TAINTS = Set.of(Taints.NOT_READY, Taints.UNREACHABLE);
 
@@ -79,7 +80,8 @@ record TargetPlan(String source, long bytes, List<Pod> pods) {
       return Optional.of(name + " is cordoned; uncordon it, or choose another node");
     }
     return pods.stream().flatMap(pod -> conflict(pod.spec(), node).stream().map(cause -> "pod " + ObjectKey.of(pod)
-        + " cannot run on " + name + " because of " + cause + "; change that, or choose another node")).findFirst();
+        + " cannot run on " + name + " because of " + cause + "; change that, or choose another node")).findFirst()
+        .or(() -> fit.flatMap(each -> each.obstacle(node.name())));
   }
 
   private static Optional<String> conflict(PodSpec pod, Node node) {

@@ -10,7 +10,6 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -102,20 +101,23 @@ public final class TransferDriver implements AutoCloseable {
     var steps = new TransferSteps(client, transfer.volume(), transfer.id(), SystemTime.CLOCK);
     int failures = 0;
     while (!closed && leads.getAsBoolean()) {
-      try {
-        var next = steps.step();
-        if (next == TransferSteps.Next.NEVER) {
-          return true;
-        }
-        failures = 0;
-        Thread.sleep(next == TransferSteps.Next.SOON ? PAUSE : Duration.ZERO);
-      } catch (IOException | RuntimeException failed) {
-        LOG.warn("Failed to continue the transfer of volume {}; will retry: {}", transfer.volume(), Causes.of(failed));
-        failures++;
-        Thread.sleep(BACKOFF.after(failures));
+      var next = step(steps, transfer.volume());
+      if (next == TransferSteps.Next.NEVER) {
+        return true;
       }
+      failures = next == TransferSteps.Next.AFTER_BACKOFF ? failures + 1 : 0;
+      Thread.sleep(failures > 0 ? BACKOFF.after(failures) : next == TransferSteps.Next.SOON ? PAUSE : Duration.ZERO);
     }
     return false;
+  }
+
+  private static TransferSteps.Next step(TransferSteps steps, String volume) throws InterruptedException {
+    try {
+      return steps.step();
+    } catch (RuntimeException failed) {
+      LOG.warn("Failed to continue the transfer of volume {}; will retry: {}", volume, Causes.of(failed));
+      return TransferSteps.Next.AFTER_BACKOFF;
+    }
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.ObjectReference;
-import dev.keelson.orchestrator.volume.data.Transfer;
 import java.time.Instant;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -20,7 +19,7 @@ record TransferEvents(ApiClient client) {
   private static final String FAILED = "VolumeTransferFailed";
 
   void succeeded(TransferState state, String message, Instant now) {
-    var reason = state.transfer().kind() == Transfer.Kind.MOVE ? "VolumeMoved" : "VolumeRestored";
+    var reason = state.transfer().isMove() ? "VolumeMoved" : "VolumeRestored";
     write(state, state.volume().spec().claimRef(),
         Event.empty().setType("Normal").setReason(reason).setMessage(message), now);
   }

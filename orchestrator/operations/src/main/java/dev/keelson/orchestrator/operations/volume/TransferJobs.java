@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.volume;
 
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -13,7 +14,6 @@ import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,66 +21,56 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
-/** Sends the jobs of one transfer, reports their progress, and tracks how long its agents are silent. One thread. */
+/** Sends the jobs of one transfer, and tracks how long its agents are silent. One thread. */
 final class TransferJobs {
-  private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(5);
   private static final int AGENT_PORT = 10_250;
 
   private final Agents agents;
+  private final TransferSecret secret;
   private final InstantSource clock;
   private final Map<String, Instant> silentSince = new HashMap<>();
-  private Instant reported = Instant.EPOCH;
 
-  TransferJobs(Agents agents, InstantSource clock) {
+  TransferJobs(Agents agents, TransferSecret secret, InstantSource clock) {
     this.agents = agents;
+    this.secret = secret;
     this.clock = clock;
   }
 
-  /** Starts or polls a job. Returns its result for the volume once it is done. */
-  Optional<String> poll(TransferState state, String node, Kind kind) throws IOException, InterruptedException {
-    JobState job;
+  /** Starts or polls a job. */
+  Outcome run(TransferState state, String node, Kind kind) throws InterruptedException {
     try {
-      job = agents.poll(node, job(state, kind));
-    } catch (Agents.Silent silent) {
-      if (silentSince.computeIfAbsent(node, _ -> clock.instant()).plus(Agents.SILENCE_MAX).isBefore(clock.instant())) {
-        throw silent;
-      }
-      report(state, "waiting for the agent of node " + node);
-      return Optional.empty();
+      return poll(state, node, kind);
+    } catch (Agents.Failure failure) {
+      var cause = String.valueOf(failure.getMessage());
+      return switch (failure) {
+        case Agents.Silent _ -> new Outcome.Silent(node, cause,
+            Duration.between(silentSince.computeIfAbsent(node, _ -> clock.instant()), clock.instant()));
+        case Agents.Outdated _, Agents.Refused _ -> new Outcome.Refused(cause);
+      };
     }
+  }
+
+  /** See {@link TransferTask.CleanUp}. */
+  Outcome cleanUp(TransferState state, String node, Kind kind) throws InterruptedException {
+    try {
+      return agents.isUp(node) ? poll(state, node, kind) : Outcome.DONE;
+    } catch (Agents.Failure failure) {
+      return switch (failure) {
+        case Agents.Silent _, Agents.Outdated _ -> Outcome.DONE;
+        case Agents.Refused _ -> new Outcome.Refused(String.valueOf(failure.getMessage()));
+      };
+    }
+  }
+
+  private Outcome poll(TransferState state, String node, Kind kind) throws Agents.Failure, InterruptedException {
+    var job = agents.poll(node, job(state, kind));
     silentSince.remove(node);
-    if (job.state() == JobState.State.DONE) {
-      return Optional.of(job.results().getOrDefault(state.volume().name(), ""));
-    }
-    report(state, job.message());
-    return Optional.empty();
+    return job.state() == JobState.State.DONE ? new Outcome.Done(job.results().getOrDefault(state.volume().name(), ""))
+        : new Outcome.Pending(job.message());
   }
 
-  boolean isDone(TransferState state, String node, Kind kind) throws IOException, InterruptedException {
-    return poll(state, node, kind).isPresent();
-  }
-
-  /** Does not wait for an absent agent, which cleans up by itself when it sees the volume's annotation. */
-  boolean isCleanedUp(TransferState state, String node, Kind kind) throws IOException, InterruptedException {
-    try {
-      return !agents.isUp(node) || isDone(state, node, kind);
-    } catch (Agents.Silent | Agents.Outdated _) {
-      return true;
-    }
-  }
-
-  private void report(TransferState state, String progress) {
-    var now = clock.instant();
-    if (state.transfer().canAbort() && !progress.isEmpty()
-        && Duration.between(reported, now).abs().compareTo(PROGRESS_PERIOD) >= 0) {
-      reported = now;
-      state.report(progress);
-    }
-  }
-
-  private Job job(TransferState state, Kind kind) throws IOException {
+  private Job job(TransferState state, Kind kind) {
     var transfer = state.transfer();
     var volume = state.volume();
     // All drivers use the same ids, so the next one joins a running copy instead of starting a second.
@@ -90,24 +80,18 @@ final class TransferJobs {
     boolean streams = kind == Kind.RECEIVE || kind == Kind.SEND || kind == Kind.SEND_LAST;
     var item = new Item(volume.name(), PersistentVolumes.capacity(volume).value(), LocalStorage.isSized(volume),
         transfer.origin(), restores ? new Catalog(agents.client()).password(transfer.origin()) : "",
-        transfer.snapshots());
-    return new Job(id, kind, transfer.id(), List.of(item), restores ? secret(transfer).repository() : Repository.NONE,
+        transfer.work() instanceof Transfer.Restore restore ? restore.snapshots() : List.of());
+    return new Job(id, kind, transfer.id(), List.of(item), restores ? secret.require().repository() : Repository.NONE,
         streams ? peer(transfer) : Peer.NONE);
   }
 
-  TransferSecret.Content secret(Transfer transfer) throws IOException {
-    var secret = new TransferSecret(agents.client(), transfer.id());
-    return secret.read()
-        .orElseThrow(() -> new IOException("Secret " + secret.key() + " was deleted; repeat the command"));
-  }
-
-  private Peer peer(Transfer transfer) throws IOException {
+  private Peer peer(Transfer transfer) {
     var target = agents.client().get(Node.TYPE, ObjectKey.of(transfer.target()));
     boolean leavesNat = !NodeIps.isBehindNat(target) && !NodeIps.external(target).isEmpty()
         && agents.client().find(Node.TYPE, ObjectKey.of(transfer.source())).filter(NodeIps::isBehindNat).isPresent();
     var address = (leavesNat ? NodeIps.external(target) : NodeIps.internal(target)).stream().findFirst().orElseThrow(
-        () -> new IOException("node " + transfer.target() + " has no InternalIP; start its agent with --node-ip"));
+        () -> new UserError("node " + transfer.target() + " has no InternalIP; start its agent with --node-ip"));
     int port = target.status().daemonEndpoints().kubeletEndpoint().port();
-    return new Peer(transfer.target(), IpSyntax.text(address), port == 0 ? AGENT_PORT : port, secret(transfer).token());
+    return new Peer(transfer.target(), IpSyntax.text(address), port == 0 ? AGENT_PORT : port, secret.require().token());
   }
 }

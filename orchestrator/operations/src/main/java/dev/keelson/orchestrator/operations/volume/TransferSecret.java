@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.volume;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -52,11 +53,15 @@ record TransferSecret(ApiClient client, String id) {
   void create(Content content) {
     var secret = Secret.empty().setData(data(content));
     secret.editMetadata().setName(key().name()).editLabels().put(LABEL, id);
-    client.create(Secret.TYPE, NAMESPACE, secret);
+    client.createIfAbsent(Secret.TYPE, NAMESPACE, secret); // a killed command may have come this far
   }
 
   Optional<Content> read() {
     return client.find(Secret.TYPE, key()).map(TransferSecret::content);
+  }
+
+  Content require() {
+    return read().orElseThrow(() -> new UserError("Secret " + key() + " was deleted; repeat the command"));
   }
 
   Map<String, JsonNode> pods() {

@@ -10,10 +10,14 @@ import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A volume and its transfer as they were read. Writes have no effect once the transfer has left that phase. */
+/**
+ * A volume and its transfer as they were read. Writes have no effect once the transfer has left that phase, or has
+ * been prepared in it.
+ */
 record TransferState(ApiClient client, PersistentVolume volume, Transfer transfer) {
   static Optional<TransferState> read(ApiClient client, String name) {
     return client.find(PersistentVolume.TYPE, ObjectKey.of(name))
@@ -33,30 +37,41 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
     return PersistentVolumes.claim(volume);
   }
 
-  boolean enter(Phase phase, String message) {
-    return write(transfer.with(phase, message)::annotate);
+  /** It matters only until the commit. */
+  TransferGroup group() {
+    return TransferGroup.read(this, !transfer.canAbort() ? Map.of()
+        : new TransferSecret(client, transfer.id()).read().map(TransferSecret.Content::group).orElse(Map.of()));
   }
 
-  void report(String message) {
-    if (!message.equals(transfer.message())) {
-      enter(transfer.phase(), message);
+  void store(Transfer next) {
+    if (!next.equals(transfer)) {
+      write(next::annotate);
     }
   }
 
-  void reportWaiting() {
-    if (!transfer.waiting()) {
-      write(transfer.asWaiting()::annotate);
-    }
+  /** False if it is too late, or the state has changed since it was read. */
+  boolean abort(TransferGroup group, String cause) {
+    return group.toAbort().filter(member -> write(member.volume(), member.transfer(),
+        member.transfer().in(Phase.ABORTING, new Transfer.Failed(cause))::annotate)).isPresent();
   }
 
   /** The commit point: one update changes the phase and makes the volume refer to the new copy. */
   void commit(String path) {
-    write(stored -> locate(transfer.with(Phase.COMMITTED, "").annotate(stored), transfer.target(), path));
+    write(stored -> locate(transfer.in(Phase.COMMITTED).annotate(stored), transfer.target(), path));
   }
 
   boolean write(UnaryOperator<PersistentVolume> change) {
-    return Conflicts.retry(() -> read(client, volume.name())
-        .filter(now -> now.transfer.id().equals(transfer.id()) && now.transfer.phase() == transfer.phase())
+    return write(volume.name(), transfer, change);
+  }
+
+  private boolean write(String name, Transfer seen, UnaryOperator<PersistentVolume> change) {
+    return Conflicts.retry(() -> read(client, name)
+        .filter(now -> now.transfer.id().equals(seen.id()) && now.transfer.phase() == seen.phase()
+            && isPrepared(now.transfer) == isPrepared(seen))
         .map(now -> client.update(PersistentVolume.TYPE, change.apply(now.volume)))).isPresent();
+  }
+
+  private static boolean isPrepared(Transfer transfer) {
+    return transfer.status() instanceof Transfer.Prepared;
   }
 }

@@ -2,15 +2,15 @@ package dev.keelson.orchestrator.operations.volume;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.UserError;
-import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
@@ -20,29 +20,24 @@ import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.orchestrator.volume.data.Transfer.Kind;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, watches and cancels moves and restores. {@link TransferDriver} does the work, so a command may exit at any
+ * Starts and cancels moves and restores. {@link TransferDriver} does the work, so a command may exit at any
  * time, and repeating it joins the running transfer. The message of an {@link IOException} is meant for the user.
  */
 public record Transfers(RestClient client) {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int ID_BYTES = 8;
   private static final int TOKEN_BYTES = 32;
-  private static final Duration POLL = Duration.ofMillis(250);
 
   /**
    * Starts to move a claim and the other local claims of its pods, and returns the names of their volumes.
@@ -50,41 +45,47 @@ public record Transfers(RestClient client) {
    * @param node empty to choose one
    */
   public List<String> move(ObjectKey claim, String node) throws IOException, InterruptedException {
-    var own = volumeOf(client.find(PersistentVolumeClaim.TYPE, claim).orElseThrow(
-        () -> new IOException("claim " + claim + " does not exist; \"keelson volumes\" lists the claims")));
+    var own = volumeOf(claim);
     var group = ClaimGroup.of(client, claim);
-    var wanted = node.isEmpty() ? Transfer.running(own).map(Transfer::target).orElse("") : node;
+    var running = group.volumes().stream()
+        .flatMap(volume -> Transfer.running(volume).map(each -> new TransferState(client, volume, each)).stream())
+        .toList();
+    var wanted = node.isEmpty() && !running.isEmpty() ? running.getFirst().transfer().target() : node;
     var ids = new LinkedHashMap<String, String>();
-    var due = new ArrayList<PersistentVolume>();
-    for (var volume : group.volumes()) {
-      var running = Transfer.running(volume).orElse(null);
-      if (running != null) {
-        if (running.kind() != Kind.MOVE || !running.target().equals(wanted)) {
-          throw busy(volume, running);
-        }
-        ids.put(volume.name(), running.id());
-      } else if (!nodeOf(volume).equals(wanted)) {
-        due.add(volume);
-        ids.put(volume.name(), random(ID_BYTES));
+    for (var state : running) {
+      if (!state.transfer().isMove() || !state.transfer().target().equals(wanted)) {
+        throw busy(state.volume(), state.transfer());
       }
+      ids.put(state.volume().name(), state.transfer().id());
     }
-    if (ids.isEmpty()) {
+    var due = group.volumes().stream()
+        .filter(volume -> !ids.containsKey(volume.name()) && !nodeOf(volume).equals(wanted)).toList();
+    if (due.isEmpty() && ids.isEmpty()) {
       throw new IOException("claim " + claim + " is already on node " + wanted + "; choose another node");
     }
     if (!due.isEmpty()) {
-      var target = new TargetPlan(nodeOf(own), bytesToMove(due), group.pods()).chooseReachable(nodes(wanted), wanted);
-      for (var volume : due) {
-        if (nodeOf(volume).equals(target)) {
-          ids.remove(volume.name());
-          continue;
-        }
-        var transfer = new Transfer(requireNonNull(ids.get(volume.name())), Kind.MOVE, Phase.COPYING, nodeOf(volume),
-            target, "", List.of(), false, version(), "", false);
-        start(volume, transfer,
+      long bytes = bytesToMove(due);
+      var nodes = nodes(wanted);
+      var target = new TargetPlan(nodeOf(own), bytes, group.pods(),
+          Optional.of(PodFit.read(client, nodes, group.pods()))).chooseReachable(nodes, wanted);
+      var leaving = due.stream().filter(volume -> !nodeOf(volume).equals(target)).toList();
+      for (var volume : leaving) {
+        ids.put(volume.name(), running.isEmpty() ? random(ID_BYTES) : reservedId(running.getFirst(), volume));
+      }
+      for (var volume : leaving) {
+        start(volume, Transfer.begin(requireNonNull(ids.get(volume.name())), new Transfer.Move(), nodeOf(volume),
+            target, version()),
             new TransferSecret.Content(random(TOKEN_BYTES), Repository.NONE, ids, Map.of(), Map.of()));
       }
     }
     return List.copyOf(ids.keySet());
+  }
+
+  /** The id under which a running move expects a volume that its killed command did not get to. */
+  private String reservedId(TransferState running, PersistentVolume volume) throws IOException {
+    return new TransferSecret(client, running.transfer().id()).read().map(content -> content.group().get(volume.name()))
+        .filter(id -> Transfer.of(volume).filter(last -> last.id().equals(id)).isEmpty())
+        .orElseThrow(() -> busy(running.volume(), running.transfer()));
   }
 
   private long bytesToMove(List<PersistentVolume> volumes) throws IOException, InterruptedException {
@@ -121,33 +122,56 @@ public record Transfers(RestClient client) {
     var snapshots = candidates.stream().map(Copy::snapshot).toList();
     var last = runningFor(into).orElse(null);
     if (last != null && !givesWay(last)) {
-      var running = last.transfer();
-      if (running.origin().equals(from.volume()) && running.snapshots().contains(snapshots.getFirst())
-          && snapshots.containsAll(running.snapshots()) && (node.isEmpty() || node.equals(running.target()))) {
+      if (last.transfer().work() instanceof Transfer.Restore running && running.origin().equals(from.volume())
+          && snapshots.containsAll(running.snapshots()) && running.snapshots().contains(snapshots.getFirst())
+          && (node.isEmpty() || node.equals(last.transfer().target()))) {
         return last.volume().name();
       }
-      throw busy(last.volume(), running);
+      throw busy(last.volume(), last.transfer());
+    }
+    if (client.find(Namespace.TYPE, ObjectKey.of(into.namespace())).filter(found -> !found.isDeleting()).isEmpty()) {
+      throw new IOException("namespace " + into.namespace() + " does not exist, or is being deleted; create it first,"
+          + " with \"kubectl create namespace " + into.namespace() + "\"");
     }
     var claim = client.find(PersistentVolumeClaim.TYPE, into);
     var volume = claim.isPresent() ? volumeOf(claim.get()) : null;
-    var stuck = Optional.ofNullable(volume).flatMap(Transfer::running);
-    if (volume != null && stuck.isPresent() && (last == null || !stuck.get().equals(last.transfer()))) {
-      throw busy(volume, stuck.get());
-    }
+    var pods = volume != null ? takeOver(volume, last) : Map.<String, JsonNode>of();
     long bytes = volume != null ? PersistentVolumes.capacity(volume).value() : candidates.getFirst().bytes();
     boolean sized = volume != null ? LocalStorage.isSized(volume) : from.sized();
     var group = ClaimGroup.of(client, into);
     // Only the repository knows how much a plain volume holds, so the agent checks that.
-    var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods());
+    var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods(), Optional.empty());
     var wanted = node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node;
-    var target = plan.choose(nodes(wanted), wanted);
-    var transfer = new Transfer(random(ID_BYTES), Kind.RESTORE, Phase.COPYING, plan.source(), target, from.volume(),
-        snapshots, volume == null, version(), "", false);
+    var transfer = Transfer.begin(random(ID_BYTES), new Transfer.Restore(from.volume(), snapshots), plan.source(),
+        plan.choose(nodes(wanted), wanted), version());
     // With the labels, an operator would mistake a claim of another name for one of its own.
     var labels = into.equals(new ObjectKey(from.namespace(), from.claim())) ? from.labels() : Map.<String, String>of();
-    var content = new TransferSecret.Content("", repository, Map.of(),
-        stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of()), labels);
-    return start(volume != null ? volume : NewClaim.volume(client, from, bytes, into, transfer), transfer, content);
+    return start(volume != null ? volume : NewClaim.volume(client, from, bytes, into, transfer), transfer,
+        new TransferSecret.Content("", repository, Map.of(), pods, labels));
+  }
+
+  /** Starts to switch a claim to a copy of its data that a node has, and returns the name of the volume. */
+  public String adopt(ObjectKey claim, String node, Transfer.Adopt copy) throws IOException, InterruptedException {
+    var last = runningFor(claim).orElse(null);
+    if (last != null && !givesWay(last)) {
+      if (last.transfer().work().equals(copy) && last.transfer().target().equals(node)) {
+        return last.volume().name();
+      }
+      throw busy(last.volume(), last.transfer());
+    }
+    var volume = volumeOf(claim);
+    var plan = new TargetPlan(nodeOf(volume), 0, ClaimGroup.of(client, claim).pods(), Optional.empty());
+    return start(volume, Transfer.begin(random(ID_BYTES), copy, plan.source(), plan.choose(nodes(node), node),
+        version()), new TransferSecret.Content("", Repository.NONE, Map.of(), takeOver(volume, last), Map.of()));
+  }
+
+  /** Returns the saved pods of the transfer that has given way. Throws if the volume has another one by now. */
+  private Map<String, JsonNode> takeOver(PersistentVolume volume, @Nullable TransferState gaveWay) throws IOException {
+    var stuck = Transfer.running(volume);
+    if (stuck.isPresent() && (gaveWay == null || !stuck.get().equals(gaveWay.transfer()))) {
+      throw busy(volume, stuck.get());
+    }
+    return stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of());
   }
 
   /** Whether a restore may take the place of a transfer. One that can still end in order is made to end first. */
@@ -156,15 +180,15 @@ public record Transfers(RestClient client) {
     var agents = new Agents(client);
     boolean isLost = !agents.isUp(transfer.target()) || new RestoreNotice(client).isRestoredSince(transfer.version());
     if (transfer.phase() == Phase.COMMITTED) {
-      return isLost || isFailing(transfer);
+      return isLost || transfer.status() instanceof Transfer.Retrying;
     }
-    if (!isLost && (transfer.kind() == Kind.RESTORE || agents.isUp(transfer.source()))) {
+    if (!isLost && (!transfer.isMove() || agents.isUp(transfer.source()))) {
       return false;
     }
-    if (transfer.canAbort() && !state.enter(Phase.ABORTING, "replaced by a restore")) {
+    if (transfer.canAbort() && !state.abort(state.group(), "replaced by a restore")) {
       return false;
     }
-    var _ = watch(state.volume().name(), _ -> { });
+    var _ = new TransferWatch(client, state.volume().name(), _ -> { }).until(Transfer::isFinished);
     return true;
   }
 
@@ -196,7 +220,7 @@ public record Transfers(RestClient client) {
     secret.create(content);
     try {
       return (transfer.newClaim() ? client.create(PersistentVolume.TYPE, "", volume)
-          : client.update(PersistentVolume.TYPE, transfer.annotate(volume))).name();
+          : client.update(PersistentVolume.TYPE, transfer.annotate(RestoreHistory.keep(volume.copy())))).name();
     } catch (Refusal refusal) {
       if (refusal.code() < 500) { // otherwise the write may have succeeded
         secret.delete();
@@ -206,74 +230,18 @@ public record Transfers(RestClient client) {
     }
   }
 
-  /** Waits for the end of a volume's transfer, and throws if it has failed or keeps failing. */
-  public void await(String volume, Consumer<String> progress) throws IOException, InterruptedException {
-    var result = watch(volume, progress).orElseThrow(() -> new IOException(new TransferEvents(client).failure(volume)
-        .orElse("volume " + volume + " or its transfer was deleted; check \"keelson volumes\"")));
-    if (result.phase() == Phase.FAILED) {
-      throw new IOException(result.message());
-    }
-  }
-
-  private Optional<Transfer> watch(String volume, Consumer<String> progress) throws IOException, InterruptedException {
-    long heard = SystemTime.CLOCK.monotonicNanos();
-    long changed = heard;
-    Transfer shown = null;
-    while (true) {
-      try {
-        var now = TransferState.read(client, volume).map(TransferState::transfer).orElse(null);
-        if (now != null && shown != null && !now.id().equals(shown.id())) {
-          throw new IOException("another command has taken over volume " + volume + "; check \"keelson volumes\"");
-        }
-        if (now == null || now.isFinished()) {
-          return Optional.ofNullable(now);
-        }
-        heard = SystemTime.CLOCK.monotonicNanos();
-        if (!now.equals(shown)) {
-          shown = now;
-          changed = heard;
-          progress.accept(describe(now));
-        } else if (isFailing(now) && heard - changed > Agents.SILENCE_MAX.toNanos()) {
-          throw new IOException(now.message());
-        }
-      } catch (Unreachable | Refusal failed) {
-        if ((failed instanceof Refusal refusal && !Agents.isTransient(refusal))
-            || SystemTime.CLOCK.monotonicNanos() - heard > Agents.SILENCE_MAX.toNanos()) {
-          throw new IOException("failed to read volume " + volume + " (" + failed.getMessage()
-              + "); the servers continue, so repeat the command to see the result", failed);
-        }
-      }
-      Thread.sleep(POLL);
-    }
-  }
-
-  /** After the commit, the driver never gives up, and writes a message only for an error. */
-  private static boolean isFailing(Transfer transfer) {
-    return Set.of(Phase.COMMITTED, Phase.RELEASING).contains(transfer.phase()) && !transfer.message().isEmpty();
-  }
-
-  private static String describe(Transfer transfer) {
-    var detail = transfer.message().isEmpty() ? "" : ": " + transfer.message();
-    return switch (transfer.phase()) {
-      case COPYING -> "copying to node " + transfer.target() + detail;
-      case STOPPING -> "stopping the pods and completing the copy" + detail;
-      case COMMITTED -> "switching to the new copy" + detail;
-      case RELEASING, DONE -> "starting the pods and cleaning up" + detail;
-      case ABORTING, FAILED -> "undoing the changes";
-    };
-  }
-
   /** Makes the driver undo a transfer. Throws {@link UserError} if there is none, or it is too late. */
   public void cancel(ObjectKey claim) {
     while (true) {
       var state = runningFor(claim).orElseThrow(() -> new UserError(
           "claim " + claim + " is not being moved or restored; \"keelson volumes\" shows its state"));
-      var phase = state.transfer().phase();
-      if (phase == Phase.COMMITTED || phase == Phase.RELEASING) {
+      var group = state.group();
+      boolean isAborting = state.transfer().phase() == Phase.ABORTING;
+      if (!isAborting && group.toAbort().isEmpty()) {
         throw new UserError("claim " + claim + " has already switched to the copy on node " + state.transfer().target()
             + "; wait for the end, then move or restore it again");
       }
-      if (phase == Phase.ABORTING || state.enter(Phase.ABORTING, "cancelled by \"keelson volumes cancel\"")) {
+      if (isAborting || state.abort(group, "cancelled by \"keelson volumes cancel\"")) {
         return;
       }
     }
@@ -287,6 +255,11 @@ public record Transfers(RestClient client) {
         .findFirst();
   }
 
+  private PersistentVolume volumeOf(ObjectKey claim) throws IOException {
+    return volumeOf(client.find(PersistentVolumeClaim.TYPE, claim).orElseThrow(
+        () -> new IOException("claim " + claim + " does not exist; \"keelson volumes\" lists the claims")));
+  }
+
   /** Refuses a claim that would be deleted, with its data, as soon as its pods are stopped. */
   private PersistentVolume volumeOf(PersistentVolumeClaim claim) throws IOException {
     var name = "claim " + ObjectKey.of(claim);
@@ -294,13 +267,17 @@ public record Transfers(RestClient client) {
       throw new IOException(name + (claim.isDeleting() ? " is being deleted" : " is ephemeral")
           + ", so stopping its pod would delete the data; use another claim");
     }
+    if (claim.spec().volumeName().isEmpty()) {
+      throw new IOException(name + " has no volume yet; start a pod that uses it, or delete it so that a restore can"
+          + " create it");
+    }
     return ClaimGroup.localVolume(client, claim).orElseThrow(() -> new IOException(name + " is not bound to a local"
         + " volume; choose a claim that \"keelson volumes\" lists, or restore into a new one with --to"));
   }
 
   private static IOException busy(PersistentVolume volume, Transfer running) {
     var claim = PersistentVolumes.claim(volume);
-    return new IOException("claim " + claim + " is being " + (running.kind() == Kind.MOVE ? "moved" : "restored")
+    return new IOException("claim " + claim + " is being " + (running.isMove() ? "moved" : "restored")
         + " to node " + running.target() + "; wait for that, or run \"keelson volumes cancel " + claim + "\"");
   }
 

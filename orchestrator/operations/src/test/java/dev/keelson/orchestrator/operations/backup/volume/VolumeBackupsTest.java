@@ -198,8 +198,7 @@ final class VolumeBackupsTest implements Transport {
     copy("all", Instant.MAX);
     assertEquals(List.of("00000001"), jobs.getLast().items().getFirst().snapshots());
     var pruner = new Pruner(client, settings("all"), "me", _ -> { });
-    put("persistentvolumes", new Transfer("t", Transfer.Kind.MOVE, Transfer.Phase.COPYING, "n1", "n2", "", List.of(),
-        false, "1", "", false).annotate(volume).tree());
+    put("persistentvolumes", Transfer.begin("t", new Transfer.Move(), "n1", "n2", "1").annotate(volume).tree());
     assertEquals(0, pruner.run(List.of(now)));
     assertTrue(copy("all", Instant.MAX).orElseThrow().contains("is being moved"));
 

@@ -1,0 +1,137 @@
+package dev.keelson.orchestrator.operations.restore.volume;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Copy;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The backups of all claims that have had one name. Pure. A {@link UserError} says how to choose among them.
+ *
+ * @param volume that of the present claim; empty if there is none
+ * @param records one for each volume, that of the present claim first
+ */
+public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> records) {
+  /** Throws if there are none. */
+  public static ClaimBackups read(ApiClient client, ObjectKey claim) {
+    var found = of(new Catalog(client).all(), claim,
+        client.find(PersistentVolumeClaim.TYPE, claim).map(present -> present.spec().volumeName()).orElse(""));
+    if (found.records.isEmpty()) {
+      throw new UserError("there is no backup of the claim " + claim + ": check its name with \"keelson volumes\", or"
+          + " include it in backups with --backup-volumes");
+    }
+    return found;
+  }
+
+  static ClaimBackups of(List<BackupRecord> catalog, ObjectKey claim, String volume) {
+    return new ClaimBackups(claim, volume, catalog.stream()
+        .filter(record -> (keyOf(record).equals(claim) || record.volume().equals(volume)) && !record.copies().isEmpty())
+        .sorted(Comparator.comparing((BackupRecord record) -> record.volume().equals(volume))
+            .thenComparingLong(record -> first(record).revision()).thenComparing(record -> time(first(record)))
+            .reversed()).toList());
+  }
+
+  public static ObjectKey keyOf(BackupRecord record) {
+    return new ObjectKey(record.namespace(), record.claim());
+  }
+
+  public boolean isCurrent(BackupRecord record) {
+    return record.volume().equals(volume);
+  }
+
+  /** The record of the wanted backup, without its newer ones. */
+  public BackupRecord choose(Wanted wanted) {
+    var matches = matches(wanted);
+    if (matches.size() == 1) {
+      return matches.getFirst();
+    }
+    var list = "\"keelson volumes backups " + claim + "\"";
+    var choices = matches.stream().map(this::offer).collect(Collectors.joining(", or "));
+    throw new UserError(switch (wanted) {
+      case Wanted.Newest _ -> "the claim " + claim + " was deleted and created again, so its newest backup may lack the"
+          + " data that you want: give " + choices;
+      case Wanted.Until(var time) -> matches.isEmpty()
+          ? "all backups of " + claim + " are newer than " + time + ": choose a time from " + list
+          : "the recorded times do not tell which backup of " + claim + " is the newest up to " + time + ": give "
+              + choices;
+      case Wanted.Snapshot(var id) -> (matches.isEmpty() ? "no snapshot" : "more than one snapshot") + " of " + claim
+          + " begins with " + id + ": choose one from " + list;
+    });
+  }
+
+  /** Lines about the claims of this name whose data is not in the chosen backup. */
+  List<String> alternatives(String chosenVolume) {
+    return unrelated().stream().filter(record -> !record.volume().equals(chosenVolume))
+        .map(record -> claim + ": another claim of this name has backups too; \"keelson volumes restore " + claim
+            + "\" takes " + offer(record)).toList();
+  }
+
+  private List<BackupRecord> matches(Wanted wanted) {
+    return switch (wanted) {
+      case Wanted.Newest _ -> unrelated();
+      case Wanted.Until(var time) -> until(time);
+      case Wanted.Snapshot(var id) -> each().filter(each -> first(each).snapshot().startsWith(id)).toList();
+    };
+  }
+
+  /** Leaves out a deleted claim whose data was restored into a later one, and has been backed up there. */
+  private List<BackupRecord> unrelated() {
+    var left = records.stream().filter(record -> isCurrent(record)
+        || records.stream().noneMatch(later -> later.predecessors().contains(record.volume()))).toList();
+    return left.isEmpty() ? records : left;
+  }
+
+  /** More than one if claims share the latest time, or if a later backup has an earlier time than it. */
+  private List<BackupRecord> until(Instant limit) {
+    var earlier = each().filter(each -> !time(first(each)).isAfter(limit)).toList();
+    var latest = earlier.stream().map(each -> time(first(each))).max(Comparator.naturalOrder()).orElse(limit);
+    var matches = new LinkedHashSet<BackupRecord>();
+    for (var record : records) {
+      var own = earlier.stream().filter(each -> each.volume().equals(record.volume())).toList();
+      own.stream().filter(each -> time(first(each)).equals(latest)).findFirst().ifPresent(byClock -> {
+        matches.add(latest.equals(limit) ? byClock : own.getFirst());
+        matches.add(byClock);
+      });
+    }
+    // Only the store's revision orders the backups of different claims. Those of 0.2.0 have none.
+    long revision = matches.stream().mapToLong(each -> first(each).revision()).max().orElse(0);
+    earlier.stream().filter(each -> !latest.equals(limit) && revision > 0 && first(each).revision() > revision)
+        .max(Comparator.comparingLong(each -> first(each).revision())).ifPresent(matches::add);
+    return List.copyOf(matches);
+  }
+
+  /** For each backup, its record without the newer ones. */
+  private Stream<BackupRecord> each() {
+    return records.stream().flatMap(record -> IntStream.range(0, record.copies().size())
+        .mapToObj(index -> record.withCopies(record.copies().subList(index, record.copies().size()))));
+  }
+
+  private String offer(BackupRecord record) {
+    var copy = first(record);
+    boolean isOnly = until(time(copy)).equals(List.of(record));
+    return (isOnly ? "--time=" + copy.time() : "--snapshot=" + copy.snapshot()) + " for the backup of "
+        + (isOnly ? "" : copy.time() + " of ") + owner(record);
+  }
+
+  String owner(BackupRecord record) {
+    return (isCurrent(record) ? "the current claim" : "a deleted claim") + " (volume " + record.volume() + ")";
+  }
+
+  private static Copy first(BackupRecord record) {
+    return record.copies().getFirst();
+  }
+
+  private static Instant time(Copy copy) {
+    return Instant.parse(copy.time());
+  }
+}

@@ -1,0 +1,196 @@
+package dev.keelson.orchestrator.operations.restore.volume;
+
+import dev.keelson.base.Causes;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
+import dev.keelson.orchestrator.operations.volume.Agents;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.operations.volume.Moving;
+import dev.keelson.orchestrator.operations.volume.RestoreHistory;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Restores the claims whose data is on no running node. Data that has survived is newer than its backup, and stays. */
+public final class MissingVolumes {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  private final Restoring restoring;
+  private final RestClient client;
+  private final Consumer<String> out;
+  private final InstantSource clock;
+  private final List<LocalClaim> started = new ArrayList<>();
+  private final List<String> failures = new ArrayList<>();
+
+  public MissingVolumes(Restoring restoring, InstantSource clock) {
+    this.restoring = restoring;
+    this.client = restoring.client();
+    this.out = restoring.out();
+    this.clock = clock;
+  }
+
+  /** Pods may take long to stop, so no claim waits for those of another. Throws if any claim is left in doubt. */
+  public void restore() throws InterruptedException {
+    var holdings = settle(LocalClaim.list(client));
+    var catalog = new Catalog(client).all();
+    var claims = LocalClaim.list(client);
+    if (claims.isEmpty()) {
+      out.accept("There are no local volumes to restore.");
+    }
+    var busy = claims.stream().filter(claim -> isInTransfer(claim, holdings)).map(LocalClaim::key).toList();
+    for (var claim : claims.stream().filter(each -> !busy.contains(each.key())).toList()) {
+      // A node may have come back during the restores before.
+      check(claim, catalog, holdings.has(claim) || started.isEmpty() ? holdings : Holdings.read(client));
+    }
+    for (var key : busy) {
+      checkAfterTransfer(key, catalog);
+    }
+    for (var each : started) {
+      try {
+        new Moving(client, out).follow(each.volume().name());
+      } catch (IOException | UserError | Refusal failed) {
+        fail(each, Causes.of(failed));
+      }
+    }
+    nameOrphans(holdings);
+    if (!failures.isEmpty()) {
+      throw new UserError("failed to restore " + failures.getFirst()
+          + (failures.size() > 1 ? " (and " + (failures.size() - 1) + " more)" : "")
+          + "; then run \"keelson volumes restore --missing\"");
+    }
+  }
+
+  /** Waits for nodes that may be reconnecting. */
+  private Holdings settle(List<LocalClaim> claims) throws InterruptedException {
+    var end = clock.instant().plus(PATIENCE);
+    var holdings = Holdings.read(client);
+    for (var shown = List.<String>of(); clock.instant().isBefore(end); holdings = Holdings.read(client)) {
+      var awaited = claims.isEmpty() ? List.<String>of() : awaited(claims, holdings);
+      if (awaited.isEmpty()) {
+        break;
+      }
+      if (!awaited.equals(shown)) {
+        out.accept("Waiting up to a minute for nodes that may have or take volumes: " + String.join(", ", awaited));
+        shown = awaited;
+      }
+      Thread.sleep(POLL);
+    }
+    return holdings;
+  }
+
+  /** A new node is Ready shortly before it has its serving certificate and has reported its room. */
+  private List<String> awaited(List<LocalClaim> claims, Holdings holdings) {
+    var nodes = client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages());
+    if (claims.stream().allMatch(holdings::has)) {
+      return nodes.stream().filter(RestoreNotice::isUnclaimed).map(Node::name).toList();
+    }
+    var starting = nodes.stream().filter(node -> Agents.isUp(node) && !holdings.outdated().contains(node.name())
+        && (!Agents.isVerifiable(node) || node.annotation(LocalStorage.ROOM).isEmpty())).map(Node::name);
+    // A node that has joined after the backup registers again.
+    var holders = claims.stream().flatMap(claim -> new OtherCopies(claim, holdings).lastHolder().stream());
+    return Stream.of(holdings.unasked().stream(), holders, starting).flatMap(names -> names).distinct().toList();
+  }
+
+  /** A node can then seem to lack its data. A committed transfer never ends if its target is lost. */
+  private static boolean isInTransfer(LocalClaim claim, Holdings holdings) {
+    return claim.runningTransfer().filter(transfer -> transfer.phase() != Transfer.Phase.COMMITTED
+        || holdings.inventories().containsKey(claim.node())).isPresent();
+  }
+
+  private void checkAfterTransfer(ObjectKey key, List<BackupRecord> catalog) throws InterruptedException {
+    try {
+      new Moving(client, out).follow(client.get(PersistentVolumeClaim.TYPE, key).spec().volumeName());
+    } catch (IOException | UserError | Refusal failed) {
+      out.accept(key + ": " + Causes.of(failed));
+    }
+    for (var claim : LocalClaim.list(client).stream().filter(each -> each.key().equals(key)).toList()) {
+      check(claim, catalog, Holdings.read(client));
+    }
+  }
+
+  private void check(LocalClaim claim, List<BackupRecord> catalog, Holdings holdings) throws InterruptedException {
+    var backups = ClaimBackups.of(catalog, claim.key(), claim.volume().name());
+    var own = backups.records().stream().filter(backups::isCurrent).findFirst();
+    var others = new OtherCopies(claim, holdings);
+    var doubt = others.doubt();
+    if (doubt.isPresent() && !restoring.allowsOlder()) {
+      fail(claim, doubt.get() + "; to do without it, add --allow-older");
+      return;
+    }
+    doubt.ifPresent(text -> out.accept(claim.key() + ": " + text));
+    var silence =
+        others.silence().filter(_ -> !restoring.allowsOlder() || holdings.failures().containsKey(claim.node()));
+    var predecessors = RestoreHistory.of(claim.volume()).predecessors(claim.volume().name());
+    if (holdings.has(claim)) {
+      out.accept("Kept the data of " + claim.key() + " on " + claim.node() + (own.isEmpty() ? ""
+          : "; to go back to its backup, run \"keelson volumes restore " + claim.key() + "\""));
+    } else if (!own.map(BackupRecord::predecessors).orElse(List.of()).containsAll(predecessors)
+        && backups.records().stream().anyMatch(record -> predecessors.contains(record.volume()))) {
+      fail(claim, "its data came from the backup of a deleted claim, and has not been backed up since; choose a backup"
+          + " with \"keelson volumes restore " + claim.key() + "\"");
+    } else if (own.isEmpty()) {
+      out.accept(claim.key() + " has no backup; its pods need the data on " + claim.node() + ", or a new claim");
+      backups.alternatives("").forEach(out);
+    } else if (silence.isPresent()) {
+      fail(claim, silence.get());
+    } else {
+      start(claim, backups, own.get(), holdings.unasked());
+    }
+  }
+
+  private void start(LocalClaim claim, ClaimBackups backups, BackupRecord from, List<String> unasked)
+      throws InterruptedException {
+    if (client.find(PersistentVolume.TYPE, ObjectKey.of(claim.volume()))
+        .filter(now -> step(now).equals(step(claim.volume()))).isEmpty()) {
+      fail(claim, "it was moved, restored or deleted meanwhile; check it with \"keelson volumes\"");
+      return;
+    }
+    if (!unasked.isEmpty()) {
+      out.accept(claim.key() + ": newer data may be on nodes that do not respond (" + String.join(", ", unasked)
+          + "); \"keelson volumes\" lists it when they are back");
+    }
+    try {
+      var _ = restoring.start(backups, from, claim.key(), "");
+      started.add(claim);
+    } catch (IOException | UserError | Refusal failed) {
+      fail(claim, Causes.of(failed));
+    }
+  }
+
+  /** Such a volume was created after the backup, perhaps for a claim whose name the restored store has too. */
+  private void nameOrphans(Holdings holdings) {
+    var known = client.list(PersistentVolume.TYPE, Selection.ALL).stream().map(PersistentVolume::name)
+        .collect(Collectors.toSet());
+    holdings.copies().stream()
+        .filter(each -> each.copy().role() == NodeCopy.Role.LIVE && !known.contains(each.copy().volume()))
+        .forEach(each -> out.accept("No claim has the volume " + each.copy().volume() + ", of which " + each.text()));
+  }
+
+  private static Optional<String> step(PersistentVolume volume) {
+    return Transfer.of(volume).map(transfer -> transfer.id() + transfer.phase());
+  }
+
+  private void fail(LocalClaim claim, String cause) {
+    failures.add(claim.key() + ": " + cause);
+    out.accept("Failed to restore " + failures.getLast());
+  }
+}

@@ -1,0 +1,115 @@
+package dev.keelson.orchestrator.operations.restore.volume;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
+import dev.keelson.orchestrator.operations.volume.Moving;
+import dev.keelson.orchestrator.operations.volume.Transfers;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Restores one claim at a time.
+ *
+ * @param base the location of the repositories, if it is not the recorded one
+ * @param allowsOlder whether the user accepts older data than there is, or may be
+ */
+public record Restoring(RestClient client, S3Flags s3, Optional<String> base, boolean allowsOlder,
+    Consumer<String> out) {
+  /** They are listed in an annotation. */
+  private static final int CANDIDATES_MAX = 100;
+
+  /** With an empty node, one is chosen. */
+  public void restore(ObjectKey claim, Wanted wanted, Optional<ObjectKey> into, String node)
+      throws IOException, InterruptedException {
+    var backups = ClaimBackups.read(client, claim);
+    var from = backups.choose(wanted);
+    into.ifPresent(this::requireNew);
+    var doubt = into.isPresent() ? Optional.<String>empty() : doubt(claim, from);
+    if (doubt.isPresent() && wanted instanceof Wanted.Newest && !allowsOlder) {
+      throw new UserError("did not restore " + claim + ": " + doubt.get() + "; to use the backup, add --allow-older");
+    }
+    doubt.ifPresent(text -> out.accept(claim + ": " + text));
+    new Moving(client, out).follow(start(backups, from, into.orElse(claim), node));
+  }
+
+  /** Whoever restores a claim that has its data wants to go back. Otherwise the user may believe that it is lost. */
+  private Optional<String> doubt(ObjectKey key, BackupRecord from) {
+    var claim = find(key);
+    if (claim.flatMap(LocalClaim::runningTransfer).filter(running -> !running.isMove()).isPresent()) {
+      return Optional.empty(); // the choice has been made
+    }
+    var holdings = Holdings.read(client);
+    if (claim.isPresent() && claim.get().volume().name().equals(from.volume())) {
+      return holdings.has(claim.get()) ? Optional.empty() : new OtherCopies(claim.get(), holdings).doubt();
+    }
+    boolean isKept = client.find(PersistentVolume.TYPE, ObjectKey.of(from.volume()))
+        .flatMap(PersistentVolumes::nodeToDeleteIt).isEmpty();
+    return holdings.copies(from.volume()).stream().filter(each -> isKept && each.copy().role() == NodeCopy.Role.LIVE)
+        .findFirst().map(each -> each.text() + " of the deleted claim's volume " + from.volume()
+            + ", which may be newer; to continue with it, bind a claim to that volume");
+  }
+
+  /** Says which backup it is, waits for the download, and returns the name of the volume. */
+  String start(ClaimBackups backups, BackupRecord from, ObjectKey into, String node)
+      throws IOException, InterruptedException {
+    var chosen = from.copies().getFirst();
+    var usable = from.copies().stream().filter(copy -> base.isPresent() || copy.base().equals(chosen.base())).toList();
+    var candidates = usable.stream().limit(allowsOlder ? CANDIDATES_MAX : 1).toList();
+    var volume = new Transfers(client).restore(from, candidates, into, node, s3.repository(base.orElse(chosen.base())));
+    out.accept(into + ": using snapshot " + chosen.snapshot() + ", saved at " + chosen.time() + " on node "
+        + chosen.node() + ", of " + backups.owner(from));
+    backups.alternatives(from.volume()).forEach(out);
+    try {
+      new Moving(client, out).followCopy(volume);
+      return volume;
+    } catch (IOException failed) {
+      throw allowsOlder || usable.size() == 1 ? failed : new IOException(failed.getMessage() + "; if that backup is"
+          + " lost or damaged, --allow-older takes the newest that still exists, and --snapshot="
+          + usable.get(1).snapshot() + " the one of " + usable.get(1).time(), failed);
+    }
+  }
+
+  /** Switches a claim to a copy that a node has, named as NODE or NODE:PATH. */
+  public void adopt(ObjectKey key, String location) throws IOException, InterruptedException {
+    var claim = find(key).orElseThrow(() -> new UserError("the claim " + key + " does not exist, or has no local"
+        + " volume: \"keelson volumes\" lists the claims"));
+    var volume = claim.volume().name();
+    var running = claim.runningTransfer().filter(each -> each.work() instanceof Transfer.Adopt && each.isCommitted()
+        && location.split(":", -1)[0].equals(each.target()));
+    if (running.isEmpty()) { // otherwise the command is repeated, and the copy may be in place by now
+      var found = Holdings.read(client).copies(volume).stream()
+          .filter(each -> location.equals(each.location()) || location.equals(each.node() + ":" + each.copy().path()))
+          .findFirst().orElseThrow(() -> new UserError("no node reports a copy of " + key + " at " + location
+              + ": choose one from \"keelson volumes\", as NODE:PATH"));
+      if (found.copy().path().isEmpty()) {
+        throw new UserError("node " + found.node() + " cannot switch to its copy: upgrade its agent");
+      }
+      var _ = new Transfers(client).adopt(key, found.node(),
+          new Transfer.Adopt(found.copy().role() == NodeCopy.Role.LIVE ? "" : found.copy().name()));
+    }
+    new Moving(client, out).follow(volume);
+  }
+
+  private Optional<LocalClaim> find(ObjectKey claim) {
+    return LocalClaim.list(client).stream().filter(each -> each.key().equals(claim)).findFirst();
+  }
+
+  /** The claim of an unfinished restore counts as new, so that the command can be repeated. */
+  private void requireNew(ObjectKey claim) {
+    if (client.find(PersistentVolumeClaim.TYPE, claim).isPresent()
+        && find(claim).flatMap(LocalClaim::runningTransfer).filter(Transfer::newClaim).isEmpty()) {
+      throw new UserError("the claim " + claim + " already exists: give --to a new name, or leave it out to restore in"
+          + " place");
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import java.time.Duration;
+
+/** What came of a {@link TransferTask}. A transient failure of the API is none: the step is repeated. */
+sealed interface Outcome {
+  Outcome DONE = new Done("");
+
+  /** The result is the snapshot of a RESTORE, the path of a FLUSH, and otherwise empty. */
+  record Done(String result) implements Outcome {}
+
+  /** The progress may be empty. */
+  record Pending(String progress) implements Outcome {}
+
+  /** An agent has not responded for so long, so its job may or may not be running. */
+  record Silent(String node, String cause, Duration lasting) implements Outcome {}
+
+  /** An agent or the API has answered that it cannot be done. */
+  record Refused(String cause) implements Outcome {}
+}

@@ -1,0 +1,99 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.pod.PodPhases;
+import dev.keelson.orchestrator.scheduler.place.Feasibility;
+import dev.keelson.orchestrator.scheduler.plugin.Filter;
+import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
+import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;
+import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
+import dev.keelson.orchestrator.scheduler.snapshot.PodsOnly;
+import dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader;
+import dev.keelson.orchestrator.scheduler.snapshot.read.PodReader;
+import dev.keelson.orchestrator.types.core.v1.Namespace;
+import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Asks the scheduler's filters whether the pods of a move would fit among the others on a node. The data would
+ * otherwise arrive where its pods stay Pending. One thread.
+ */
+final class PodFit {
+  /** Those that depend on other pods. {@link TargetPlan} words the remedies for the node's own properties. */
+  private static final Set<String> FILTERS =
+      Set.of("NodeResourcesFit", "NodePorts", "InterPodAffinity", "PodTopologySpread");
+
+  private final List<Filter> filters = SchedulerConfiguration.usual().profiles().firstEntry().getValue().filters()
+      .stream().filter(filter -> FILTERS.contains(filter.name())).toList();
+  private final ClusterState state = new ClusterState();
+  private final List<Pod> moving = new ArrayList<>();
+  private final List<Pod> staying = new ArrayList<>();
+  private final PodsOnly cluster;
+
+  /** Pods that are Pending or terminating lose nothing by the move, and do not count. */
+  PodFit(List<Node> nodes, List<Pod> pods, Set<String> movingUids, List<Namespace> namespaces) {
+    var labels = new HashMap<String, Map<String, String>>();
+    namespaces.forEach(namespace -> labels.put(namespace.name(), Map.copyOf(namespace.metadata().labels())));
+    cluster = new PodsOnly() {
+      @Override
+      public Map<String, String> namespaceLabels(String namespace) {
+        return labels.getOrDefault(namespace, Map.of());
+      }
+    };
+    nodes.forEach(node -> state.put(NodeReader.read(node)));
+    pods.stream().filter(pod -> !pod.spec().nodeName().isEmpty() && !pod.isDeleting() && !PodPhases.isEnded(pod))
+        .forEach(pod -> (movingUids.contains(pod.uid()) ? moving : staying).add(pod));
+    staying.forEach(pod -> state.put(PodReader.read(pod)));
+  }
+
+  static PodFit read(RestClient client, List<Node> nodes, List<Pod> moving) {
+    return moving.isEmpty() ? new PodFit(nodes, List.of(), Set.of(), List.of()) : new PodFit(nodes,
+        client.list(Pod.TYPE, Selection.ALL, pod -> pod.editMetadata().removeManagedFields().removeAnnotations()),
+        moving.stream().map(Pod::uid).collect(Collectors.toSet()), client.list(Namespace.TYPE, Selection.ALL));
+  }
+
+  Optional<String> obstacle(String node) {
+    return place(node).filter(_ -> !fitsByPreemption(node));
+  }
+
+  private boolean fitsByPreemption(String node) {
+    int priority = moving.stream().map(pod -> PodReader.read(pod).placement())
+        .mapToInt(pod -> pod.preempts() ? pod.priority() : Integer.MIN_VALUE).min().orElseThrow();
+    var victims = staying.stream().filter(pod -> pod.spec().nodeName().equals(node)).map(PodReader::read)
+        .filter(pod -> pod.placement().priority() < priority).toList();
+    victims.forEach(pod -> state.removePod(pod.uid()));
+    boolean fits = place(node).isEmpty();
+    victims.forEach(state::put);
+    return fits;
+  }
+
+  /** Tries the pods in any order, since one may need another beside it. */
+  private Optional<String> place(String node) {
+    var left = new ArrayList<>(moving.stream().map(PodReader::read).toList());
+    for (int round = 0; round < moving.size(); round++) {
+      left.stream().filter(pod -> objection(pod, node).isEmpty()).findFirst().ifPresent(pod -> {
+        state.assume(pod, node);
+        left.remove(pod);
+      });
+    }
+    var obstacle = left.stream().findFirst().flatMap(pod -> objection(pod, node).map(cause -> "pod " + pod.id().path()
+        + " would not be scheduled on node " + node + " (" + cause + "); make room there, scale its workload down, or"
+        + " choose another node"));
+    moving.forEach(pod -> state.forget(pod.uid()));
+    return obstacle;
+  }
+
+  private Optional<String> objection(PodInfo pod, String node) {
+    var snapshot = state.snapshot(cluster);
+    return Feasibility.of(filters, pod, snapshot).rejection(snapshot.node(node).orElseThrow())
+        .map(rejection -> String.join(", ", rejection.objection().reasons()));
+  }
+}

@@ -1,0 +1,30 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.orchestrator.volume.data.Job;
+
+/** A piece of the work of a transfer's phase. Each can be repeated. */
+sealed interface TransferTask {
+  /** Runs a job on a node. */
+  record Run(String node, Job.Kind job) implements TransferTask {}
+
+  /** Like {@link Run}, but does not wait for an absent agent, which cleans up by itself when it returns. */
+  record CleanUp(String node, Job.Kind job) implements TransferTask {}
+
+  /** Creates the claim of a new volume. */
+  record CreateClaim() implements TransferTask {}
+
+  /** Makes the claim name the target as its node. */
+  record SelectNode() implements TransferTask {}
+
+  /** Deletes pods that use the claim. */
+  enum StopPods implements TransferTask {
+    ALL,
+    /** Also without the confirmation of a node that is down, unless that is the target. */
+    ALL_EVEN_IF_LOST,
+    /** A scheduler that had not yet seen the hold may have bound a pod to the source. */
+    OFF_TARGET
+  }
+
+  /** Creates the pods without a controller again. Later tasks do not wait for it: a pod's author can delay it. */
+  record RecreatePods() implements TransferTask {}
+}

@@ -1,0 +1,89 @@
+package dev.keelson.orchestrator.operations.volume;
+
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.volume.data.Transfer;
+import dev.keelson.orchestrator.volume.data.Transfer.Phase;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Follows the transfer of a volume for a command. The message of an {@link IOException} is meant for the user. */
+record TransferWatch(ApiClient client, String volume, Consumer<String> progress) {
+  private static final Duration POLL = Duration.ofMillis(250);
+
+  /** Waits for the end, and throws if the transfer has failed or keeps failing. */
+  void awaitEnd() throws IOException, InterruptedException {
+    var result = until(Transfer::isFinished).orElseThrow(() -> new IOException(new TransferEvents(client)
+        .failure(volume).orElse("volume " + volume + " or its transfer was deleted; check \"keelson volumes\"")));
+    if (result.status() instanceof Transfer.Failed(var cause)) {
+      throw new IOException(cause);
+    }
+  }
+
+  /** Waits only for the copying, and throws if it fails. Pods decide how long the later phases take. */
+  void awaitCopy() throws IOException, InterruptedException {
+    var state = until(transfer -> transfer.phase() != Phase.COPYING);
+    if (state.isEmpty() || state.get().status() instanceof Transfer.Failed) {
+      awaitEnd();
+    }
+  }
+
+  /** Empty if the volume or its annotation is gone. */
+  Optional<Transfer> until(Predicate<Transfer> isReached) throws IOException, InterruptedException {
+    long heard = SystemTime.CLOCK.monotonicNanos();
+    long changed = heard;
+    Transfer shown = null;
+    while (true) {
+      try {
+        var now = TransferState.read(client, volume).map(TransferState::transfer).orElse(null);
+        if (now != null && shown != null && !now.id().equals(shown.id())) {
+          throw new IOException("another command has taken over volume " + volume + "; check \"keelson volumes\"");
+        }
+        if (now == null || isReached.test(now)) {
+          return Optional.ofNullable(now);
+        }
+        heard = SystemTime.CLOCK.monotonicNanos();
+        if (!now.equals(shown)) {
+          shown = now;
+          changed = heard;
+          progress.accept(describe(now));
+        } else if (heard - changed > Agents.SILENCE_MAX.toNanos()) {
+          requireNoError(now);
+        }
+      } catch (Unreachable | Refusal failed) {
+        if ((failed instanceof Refusal refusal && !Agents.isTransient(refusal))
+            || SystemTime.CLOCK.monotonicNanos() - heard > Agents.SILENCE_MAX.toNanos()) {
+          throw new IOException("failed to read volume " + volume + " (" + failed.getMessage()
+              + "); the servers continue, so repeat the command to see the result", failed);
+        }
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  /** The driver never gives up on these, but a command must end. */
+  private static void requireNoError(Transfer transfer) throws IOException {
+    switch (transfer.status()) {
+      case Transfer.Retrying(var cause) -> throw new IOException(cause);
+      case Transfer.Failed(var cause) ->
+          throw new IOException(cause + "; the changes are still being undone, see \"keelson volumes\"");
+      case Transfer.Working _, Transfer.Waiting _, Transfer.Prepared _, Transfer.Succeeded _ -> { }
+    }
+  }
+
+  private static String describe(Transfer transfer) {
+    var detail = transfer.message().isEmpty() ? "" : ": " + transfer.message();
+    return switch (transfer.phase()) {
+      case COPYING -> "copying to node " + transfer.target() + detail;
+      case STOPPING -> "stopping the pods and completing the copy" + detail;
+      case COMMITTED -> "switching to the new copy" + detail;
+      case RELEASING, DONE -> "starting the pods and cleaning up" + detail;
+      case ABORTING, FAILED -> "undoing the changes";
+    };
+  }
+}
