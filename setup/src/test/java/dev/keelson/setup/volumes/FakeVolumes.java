@@ -61,6 +61,13 @@ public final class FakeVolumes implements Transport {
     inventories.put(node, new Inventory(used, setAside.toList(), List.of(copies), movedTo));
   }
 
+  /** The pod is deleted by the first transfer. */
+  void pod(String... claims) {
+    put("pods", Yaml.object("{metadata: {name: app, namespace: shop}, spec: {volumes: [%s]}}".formatted(
+        Stream.of(claims).map(claim -> "{persistentVolumeClaim: {claimName: " + claim + "}}")
+            .collect(Collectors.joining(", ")))));
+  }
+
   void delete(String path) {
     objects.remove(path);
   }
@@ -132,6 +139,7 @@ public final class FakeVolumes implements Transport {
   private PersistentVolume finish(PersistentVolume volume) {
     var transfer = Transfer.of(volume).orElseThrow();
     transfers.add(transfer);
+    objects.remove("pods/app");
     if (volume.spec().claimRef().name().equals(slowClaim)) {
       slow = transfer;
       return transfer.in(Transfer.Phase.STOPPING).annotate(volume);

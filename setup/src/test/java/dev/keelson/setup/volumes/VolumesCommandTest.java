@@ -169,6 +169,18 @@ final class VolumesCommandTest {
     assertPrinted("Restored shop/db on n1 from the backup of 2027-01-03T00:00:00ZRestored shop/web");
   }
 
+  @Test
+  void the_claims_of_a_pod_are_restored_on_one_node() throws Exception {
+    api.node("n1", true); // has written the backups, and would get the second claim
+    api.node("n2", true);
+    api.claim("db", "n2");
+    api.claim("log", "gone");
+    api.backUp("log", 1);
+    api.pod("db", "log");
+    restoreMissing(false);
+    assertEquals(List.of("n2", "n2"), api.transfers.stream().map(Transfer::target).toList());
+  }
+
   @ParameterizedTest
   @CsvSource({"LIVE, /v/pv-db, n2, ''", "SET_ASIDE, /v/.replaced/pv-db.t, n2:/v/.replaced/pv-db.t, pv-db.t",
       "SEALED, /v/.held/pv-db.t, n2:/v/.held/pv-db.t, pv-db.t"})

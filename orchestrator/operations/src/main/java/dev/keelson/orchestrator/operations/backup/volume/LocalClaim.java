@@ -37,7 +37,7 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
   }
 
   /** Groups the claims that unfinished pods connect, directly or through other claims of the list. */
-  static List<List<LocalClaim>> groups(ApiClient client, List<LocalClaim> claims) {
+  public static List<List<LocalClaim>> groups(ApiClient client, List<LocalClaim> claims) {
     var groups = new LinkedHashMap<ObjectKey, List<LocalClaim>>();
     claims.forEach(claim -> groups.put(claim.key(), List.of(claim)));
     var unfinished = Selection.ofFields("status.phase!=Succeeded,status.phase!=Failed");

@@ -39,6 +39,7 @@ public final class MissingVolumes {
   private final Consumer<String> out;
   private final InstantSource clock;
   private final List<LocalClaim> started = new ArrayList<>();
+  private final List<List<LocalClaim>> groups = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
 
   public MissingVolumes(Restoring restoring, InstantSource clock) {
@@ -56,6 +57,7 @@ public final class MissingVolumes {
     if (claims.isEmpty()) {
       out.accept("There are no local volumes to restore.");
     }
+    groups.addAll(LocalClaim.groups(client, claims)); // now, because a restore deletes the pods that connect them
     var busy = claims.stream().filter(claim -> isInTransfer(claim, holdings)).map(LocalClaim::key).toList();
     for (var claim : claims.stream().filter(each -> !busy.contains(each.key())).toList()) {
       // A node may have come back during the restores before.
@@ -169,11 +171,18 @@ public final class MissingVolumes {
           + "); \"keelson volumes\" lists it when they are back");
     }
     try {
-      var _ = restoring.start(backups, from, claim.key(), "");
+      var _ = restoring.start(backups, from, claim.key(), nodeOfGroup(claim));
       started.add(claim);
     } catch (IOException | UserError | Refusal failed) {
       fail(claim, Causes.of(failed));
     }
+  }
+
+  /** Where another claim of its pods is being restored; empty if none is. */
+  private String nodeOfGroup(LocalClaim claim) {
+    return groups.stream().filter(group -> group.contains(claim)).flatMap(List::stream).filter(started::contains)
+        .flatMap(other -> client.find(PersistentVolume.TYPE, ObjectKey.of(other.volume())).stream())
+        .flatMap(volume -> Transfer.of(volume).stream()).map(Transfer::target).findFirst().orElse("");
   }
 
   /** Such a volume was created after the backup, perhaps for a claim whose name the restored store has too. */
