@@ -37,13 +37,12 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, H
     implements Surroundings {
   private static final Logger LOG = LoggerFactory.getLogger(NodeVolumes.class);
 
-  /** Resumes the pods that an interrupted backup left paused. Does not need the API. */
-  static NodeVolumes recover(AgentSettings settings, ApiClient cluster, BackupPods pods) throws InterruptedException {
+  /** Resumes the pods that an interrupted backup left paused. Needs no API, and waits for no hook. */
+  static NodeVolumes recover(AgentSettings settings, ApiClient cluster, BackupPods pods) {
     var homes = pods.equipment().volumes().homes();
     var flags = settings.volumes();
-    var backups = new Backups(
-        new Backups.Settings(homes.directory().resolve(".backups"), flags.bandwidth(), flags.pauseLimit()),
-        homes, new Jail(homes.directory()), pods);
+    var backups = new Backups(new Backups.Settings(homes.directory().resolve(".backups"), flags.bandwidth(),
+        flags.pauseLimit(), flags.hookLimit()), homes, new Jail(homes.directory()), pods);
     try {
       backups.recover();
     } catch (IOException failed) {

@@ -20,6 +20,16 @@ final class VolumeFlags {
           + " continue and the backup fails (default: ${DEFAULT-VALUE}).")
   private Duration pauseLimit = Duration.ZERO;
 
+  @Option(names = "--volume-hook-limit", paramLabel = "DURATION", defaultValue = "5m",
+      converter = DurationConverter.Period.class,
+      description = "Longest time for the pre hooks of a backup of local volumes, and again for its post hooks; 0 skips"
+          + " all hooks (default: ${DEFAULT-VALUE}).")
+  private Duration hookLimit = Duration.ZERO;
+
+  Duration hookLimit() {
+    return hookLimit;
+  }
+
   long bandwidth() {
     return bandwidth;
   }

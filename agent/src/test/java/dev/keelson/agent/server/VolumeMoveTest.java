@@ -359,7 +359,7 @@ final class VolumeMoveTest {
           throw new AssertionError("a move called " + method);
         });
     var backups = new Backups(
-        new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO), homes,
+        new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO, Duration.ZERO), homes,
         new Jail(homes.directory()), noPods);
     return parts.add(VolumeJobs.start(new Surroundings() {
       @Override

@@ -3,19 +3,24 @@ package dev.keelson.agent.volume.backup;
 import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,42 +34,70 @@ public final class Backups {
   private final Pause pause;
   private final Clones clones;
   private final Path cache;
+  private final Path rehearsal;
+  private final RepositoryMounts mounts;
+  private volatile Optional<Thread> recovery = Optional.empty();
 
   /**
    * The agent's settings for backups.
    *
    * @param state a directory for the journal and restic's cache
    * @param bandwidth bytes per second to and from a repository; 0 for no limit
+   * @param hookLimit for the pre hooks of a pause together, and again for its post hooks; zero skips them
    */
-  public record Settings(Path state, long bandwidth, Duration pauseLimit) {}
+  public record Settings(Path state, long bandwidth, Duration pauseLimit, Duration hookLimit) {}
 
   public Backups(Settings settings, Homes homes, Jail jail, PodControl pods) {
     this.settings = settings;
     this.homes = homes;
     this.jail = jail;
-    this.pause = new Pause(settings.state().resolve("pause.json"), settings.pauseLimit(), homes.gate(), pods);
+    this.pause = new Pause(settings.state().resolve("pause.json"), settings.pauseLimit(), homes.gate(), pods,
+        new PauseHooks(pods, settings.hookLimit()));
     this.clones = new Clones(homes.directory().resolve(".clones"), jail);
     this.cache = settings.state().resolve("cache");
+    this.rehearsal = settings.state().resolve("rehearsal");
+    this.mounts = new RepositoryMounts(settings.state().resolve("mounts.json"));
   }
 
-  /** After a kill during a backup: thaws the pods, runs their post hooks, and deletes temporary files. */
-  public void recover() throws IOException, InterruptedException {
-    pause.recover();
+  /**
+   * After a kill during a backup: thaws the pods. Their post hooks and the deletion of temporary copies follow in the
+   * background, because the pods' authors decide how long those take.
+   */
+  public void recover() throws IOException {
     cleanUp();
+    pause.thaw();
+    recovery = Optional.of(Thread.ofPlatform().name("backup recovery").daemon().start(() -> {
+      try {
+        pause.recover();
+      } catch (IOException | InterruptedException failed) {
+        LOG.warn("Failed to run the post hooks of an interrupted backup; the next retries: {}", failed.toString());
+      }
+      deleteCopies();
+    }));
+  }
+
+  private void awaitRecovery() throws InterruptedException {
+    var thread = recovery;
+    if (thread.isPresent()) {
+      thread.get().join();
+    }
   }
 
   /** Returns the snapshot of each volume, all of one moment, with {@code pauseMillis} and perhaps {@code warning}. */
   public Map<String, String> backup(Job job, Consumer<String> progress) throws IOException, InterruptedException {
-    recover();
+    awaitRecovery();
+    pause.recover();
+    deleteCopies();
     var backups = new ArrayList<VolumeBackup>();
     try {
       var results = save(job, backups, progress);
-      forgetOthers(backups, results.values());
+      forgetOthers(backups, job.items().stream().map(item -> results.getOrDefault(item.volume(), "")).toList());
       return results;
     } catch (IOException failed) {
       forgetOthers(backups, List.of());
       throw failed;
     } finally {
+      deleteCopies();
       cleanUp();
     }
   }
@@ -81,7 +114,10 @@ public final class Backups {
       fileSystems.add(data);
       var cgroups = pause.cgroups(item.volume());
       backups.add(new VolumeBackup(item, data, restic, clones, Changes.begin(data, cgroups), progress));
-      backups.getLast().beforePause();
+      backups.getLast().beforePause(mounts, job.repository().base(), warnings::add);
+      if (restic.directory().isPresent()) {
+        mounts.remember(job.repository().base());
+      }
       if (restic.directory().isPresent() && device(restic.directory().get()).equals(device(volumes))) {
         warnings.add(job.repository().base() + " is on the same file system as the volumes; copy it to another machine,"
             + " or use a shared mount or S3");
@@ -119,16 +155,68 @@ public final class Backups {
     }
   }
 
-  /** Removes snapshots and the data that only they use. Those that are gone already are ignored. */
-  public void forget(Job job) throws IOException, InterruptedException {
+  /**
+   * Removes snapshots and the data that only they use. Those that are gone already are ignored. Returns a {@code
+   * warning} if only the snapshots could be removed.
+   */
+  public Map<String, String> forget(Job job) throws IOException, InterruptedException {
+    var results = new HashMap<String, String>();
     try {
       for (var item : job.items()) {
-        var restic = restic(job, item);
-        restic.forget(restic.existing(item.snapshots()).orElse(List.of()), true);
+        forget(restic(job, item), item).ifPresent(warning -> results.put("warning", warning));
       }
+      return results;
     } finally {
       cleanUp();
     }
+  }
+
+  private static Optional<String> forget(Restic restic, Item item) throws IOException, InterruptedException {
+    var kept = item.handling().kept();
+    var present = restic.existing(Stream.concat(item.snapshots().stream(), kept.stream()).toList())
+        .orElseThrow(() -> new IOException(ResticErrors.vanished(restic.location(), item.volume())));
+    if (!present.containsAll(kept)) {
+      throw new IOException(restic.location() + " lacks a snapshot that must stay; run \"keelson backup verify\"");
+    }
+    var expired = present.stream().filter(id -> !kept.contains(id)).toList();
+    try {
+      restic.forget(expired, true);
+      return Optional.empty();
+    } catch (IOException failed) {
+      // restic prunes nothing beside a damaged snapshot, but the catalog must still learn which ones are gone.
+      if (!restic.existing(expired).equals(Optional.of(List.<String>of()))) {
+        throw failed;
+      }
+      return Optional.of("the space of the deleted snapshots was not freed: " + failed.getMessage());
+    }
+  }
+
+  /** Runs a job CHECK or REHEARSE, and returns the {@link Verdict} of each volume in JSON. */
+  public Map<String, String> check(Job job, Consumer<String> progress) throws IOException, InterruptedException {
+    var results = new HashMap<String, String>();
+    try {
+      for (var item : job.items()) {
+        results.put(item.volume(), RecordJson.write(check(job, item, progress)).toString());
+      }
+      return results;
+    } finally {
+      cleanUp();
+    }
+  }
+
+  private Verdict check(Job job, Item item, Consumer<String> progress) throws IOException, InterruptedException {
+    var present = Restic.hasBase(job.repository()) ? restic(job, item).existing(item.snapshots())
+        : Optional.<List<String>>empty();
+    if (present.isEmpty()) {
+      var location = job.repository().base() + "/" + item.volume();
+      return new Verdict(List.of(), ResticErrors.vanished(location, item.volume()), "", false);
+    }
+    var examination = new Examination(restic(job, item), progress);
+    if (job.kind() == Job.Kind.REHEARSE && !present.get().isEmpty()) {
+      awaitRecovery();
+      return new Rehearsal(examination, rehearsal, homes).of(present.get().getFirst());
+    }
+    return examination.of(present.get(), item.handling().read(), item.handling().repair()).verdict();
   }
 
   /** Fills an empty directory, and returns the snapshot that it used. The caller watches the disk, and syncs it. */
@@ -148,9 +236,17 @@ public final class Backups {
   }
 
   private void cleanUp() {
+    delete(cache);
+  }
+
+  private void deleteCopies() {
+    delete(clones.directory());
+    delete(rehearsal);
+  }
+
+  private static void delete(Path temporary) {
     try {
-      clones.deleteAll();
-      Removal.tree(cache);
+      Removal.tree(temporary);
     } catch (IOException failed) {
       LOG.warn("Failed to delete the temporary files of a backup; will retry at the next: {}", failed.toString());
     }

@@ -1,6 +1,5 @@
 package dev.keelson.agent.volume.backup;
 
-import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.jail.Bind;
 import dev.keelson.agent.volume.jail.Jail;
 import java.io.IOException;
@@ -52,9 +51,5 @@ record Clones(Path directory, Jail jail) {
   private Exit copy(Path from, Path to) throws IOException, InterruptedException {
     return Exit.await(jail.start(List.of(new Bind(from, "/data", false), new Bind(to, "/clone", true)), Map.of(),
         List.of("cp", "-a", "--reflink=always", "-T", "/data", "/clone")), _ -> { });
-  }
-
-  void deleteAll() throws IOException {
-    Removal.tree(directory);
   }
 }

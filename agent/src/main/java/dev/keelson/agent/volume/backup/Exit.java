@@ -23,9 +23,14 @@ record Exit(int code, String errors) {
 
   /** Passes on the lines of standard output, from another thread. After an interrupt, the program has exited too. */
   static Exit await(Process process, Consumer<String> output) throws InterruptedException {
+    return await(process, output, _ -> { });
+  }
+
+  /** Also passes on the lines of standard error, from a third thread. */
+  static Exit await(Process process, Consumer<String> output, Consumer<String> error) throws InterruptedException {
     var errors = new StringBuilder();
-    var readers = List.of(read(process.getInputStream(), output), read(process.getErrorStream(),
-        line -> errors.append(line).append('\n').delete(0, Math.max(0, errors.length() - KEPT_CHARACTERS))));
+    var readers = List.of(read(process.getInputStream(), output), read(process.getErrorStream(), error.andThen(
+        line -> errors.append(line).append('\n').delete(0, Math.max(0, errors.length() - KEPT_CHARACTERS)))));
     try {
       int code = process.waitFor();
       for (var reader : readers) {

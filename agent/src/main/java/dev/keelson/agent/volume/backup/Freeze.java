@@ -133,7 +133,8 @@ final class Freeze {
     release(shell);
     return new IOException(shell.exitValue() == TIMED_OUT
         ? "the pods were resumed after " + GoDuration.format(limit) + ", before the backup's last pass had finished;"
-            + " raise the agent's --volume-pause-limit, or back up when they write less"
+            + " raise the agent's --volume-pause-limit or their annotation " + Pause.LIMIT + ", or back up when they"
+            + " write less"
         : "another process resumed the pods during the backup's last pass; try again");
   }
 

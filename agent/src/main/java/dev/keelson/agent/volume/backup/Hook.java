@@ -11,7 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A command that Velero's annotations on a pod ask for, before or after a backup.
@@ -22,7 +24,7 @@ import java.util.regex.Pattern;
  */
 record Hook(String title, String containerId, List<String> command, long timeoutMillis, boolean required) {
   private static final String PREFIX = "hook.backup.velero.io/";
-  private static final String DEFAULT_TIMEOUT = "30s";
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ONLY_FSFREEZE = Pattern.compile("((\\S*/)?\\w*sh -c )?(\\S*/)?fsfreeze [\\w ./-]+");
 
@@ -31,32 +33,48 @@ record Hook(String title, String containerId, List<String> command, long timeout
    *
    * @param phase {@code pre} or {@code post}
    * @param containers the ids of the running containers, by their names
+   * @param warn gets the invalid annotations that Velero tolerates too
    */
-  static Optional<Hook> of(Pod pod, String phase, Map<String, String> containers) throws IOException {
+  static Optional<Hook> of(Pod pod, String phase, Map<String, String> containers, Consumer<String> warn)
+      throws IOException {
     // Annotations without a phase are Velero's older form of the pre hook.
     boolean older = phase.equals("pre") && pod.annotation("pre." + PREFIX + "command").isEmpty();
     var prefix = older ? PREFIX : phase + "." + PREFIX;
     if (pod.annotation(prefix + "command").isEmpty() || containers.isEmpty()) {
       return Optional.empty();
     }
-    var command = command(pod.annotation(prefix + "command"))
-        .orElseThrow(() -> invalid(pod, prefix + "command", "a program or a JSON array of strings"));
+    var onError = annotation(pod, prefix + "on-error", "Fail");
+    boolean required = !onError.equals("Continue");
+    if (required && !onError.equals("Fail")) {
+      warn.accept(invalid(pod, prefix + "on-error", "Fail or Continue") + " (Fail applies)");
+    }
+    var command = command(pod.annotation(prefix + "command")).orElse(List.of());
+    if (command.isEmpty()) {
+      var problem = invalid(pod, prefix + "command", "a program or a JSON array of strings");
+      if (required) {
+        throw new IOException(problem);
+      }
+      warn.accept(problem);
+      return Optional.empty();
+    }
     // fsfreeze would stop the node's own disk, and the pause already keeps the volume still. Unfreezing is needed
     // only after a pre hook that does run.
     if (ONLY_FSFREEZE.matcher(String.join(" ", command)).matches()
-        && (phase.equals("pre") || of(pod, "pre", containers).isEmpty())) {
+        && (phase.equals("pre") || of(pod, "pre", containers, _ -> { }).isEmpty())) {
       return Optional.empty();
     }
-    var timeout = GoDuration.find(annotation(pod, prefix + "timeout", DEFAULT_TIMEOUT))
-        .filter(time -> time.toMillis() > 0)
-        .orElseThrow(() -> invalid(pod, prefix + "timeout", "a positive duration such as 30s"));
-    var onError = annotation(pod, prefix + "on-error", "Fail");
-    if (!onError.equals("Fail") && !onError.equals("Continue")) {
-      throw invalid(pod, prefix + "on-error", "Fail or Continue");
+    var timeout = GoDuration.find(annotation(pod, prefix + "timeout", GoDuration.format(DEFAULT_TIMEOUT)))
+        .filter(time -> time.toMillis() > 0);
+    if (timeout.isEmpty()) {
+      warn.accept(invalid(pod, prefix + "timeout", "a positive duration") + " (30s applies)");
     }
     var container = annotation(pod, prefix + "container", pod.spec().containers().getFirst().name());
     return Optional.of(new Hook("the %s hook in container %s of pod %s".formatted(phase, container, name(pod)),
-        containers.getOrDefault(container, ""), command, timeout.toMillis(), onError.equals("Fail")));
+        containers.getOrDefault(container, ""), command, timeout.orElse(DEFAULT_TIMEOUT).toMillis(), required));
+  }
+
+  static boolean isWanted(Pod pod) {
+    return Stream.of("", "pre.", "post.").anyMatch(phase -> !pod.annotation(phase + PREFIX + "command").isEmpty());
   }
 
   private static Optional<List<String>> command(String text) {
@@ -75,28 +93,33 @@ record Hook(String title, String containerId, List<String> command, long timeout
     return pod.annotation(key).isEmpty() ? otherwise : pod.annotation(key);
   }
 
-  private static IOException invalid(Pod pod, String key, String expected) {
-    return new IOException("the annotation %s of pod %s is invalid; set it to %s".formatted(key, name(pod), expected));
+  static String invalid(Pod pod, String key, String expected) {
+    return "the annotation %s of pod %s is invalid; set it to %s".formatted(key, name(pod), expected);
   }
 
   private static String name(Pod pod) {
     return pod.namespace() + "/" + pod.name();
   }
 
-  /** Returns what went wrong, if anything. */
-  Optional<String> run(Commands commands) throws InterruptedException {
+  /** Returns what went wrong, if anything. It gets no more time than {@code left}, whatever its timeout is. */
+  Optional<String> run(Commands commands, Duration left) throws InterruptedException {
     if (containerId.isEmpty()) {
       return Optional.of(title + " failed: the container is not running");
     }
+    if (left.toMillis() <= 0) {
+      return Optional.of(title + " did not run: earlier hooks have used up the agent's --volume-hook-limit");
+    }
+    boolean isCut = left.toMillis() < timeoutMillis;
     try {
-      var result = commands.run(containerId, command, Duration.ofMillis(timeoutMillis));
+      var result = commands.run(containerId, command, isCut ? left : Duration.ofMillis(timeoutMillis));
       return result.exitCode() == 0 ? Optional.empty() : Optional.of(title + " exited with code " + result.exitCode()
           + (result.output().isBlank() ? "" : ": " + Exit.brief(result.output())));
     } catch (IOException failed) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      return Optional.of(title + " failed: " + Exit.brief(String.valueOf(failed.getMessage())));
+      return Optional.of(title + " failed: " + Exit.brief(String.valueOf(failed.getMessage()))
+          + (isCut ? " (the agent's --volume-hook-limit is shorter than its timeout)" : ""));
     }
   }
 }

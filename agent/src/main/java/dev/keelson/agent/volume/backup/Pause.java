@@ -3,6 +3,7 @@ package dev.keelson.agent.volume.backup;
 import dev.keelson.agent.cgroup.Freezer;
 import dev.keelson.agent.linux.BootClock;
 import dev.keelson.agent.volume.home.Gate;
+import dev.keelson.base.GoDuration;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.value.RecordJson;
@@ -14,13 +15,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +30,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param journal exists while pods may be frozen or post hooks are outstanding
  */
-record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
+record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHooks hooks) {
+  /** On a pod: a shorter limit than the agent's. */
+  static final String LIMIT = "keelson.dev/backup-pause-limit";
+
   private static final Logger LOG = LoggerFactory.getLogger(Pause.class);
   /** For what the container runtime adds to the timeouts of hooks. */
   private static final Duration SLACK = Duration.ofMinutes(5);
-  private static final String REMEDY = "; fix the hook, or set its on-error annotation to Continue";
+  /** Patroni renews its lock of 30 s every 10 s. */
+  private static final Duration LEASE_SAFE = Duration.ofSeconds(20);
 
   /** The content of the journal. */
   record Undo(List<String> cgroups, List<Hook> hooks) {}
@@ -62,7 +67,9 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
         return Duration.ZERO;
       }
       users.values().forEach(pod -> held.push(pods.suspendProbes(pod)));
-      return betweenHooks(users.values(), fileSystems, warn, work);
+      var paused = betweenHooks(users.values(), fileSystems, warn, work);
+      warningFor(paused).ifPresent(warn);
+      return paused;
     } finally {
       for (var each : held) {
         each.close();
@@ -70,17 +77,34 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
     }
   }
 
+  static Optional<String> warningFor(Duration paused) {
+    return paused.compareTo(LEASE_SAFE) < 0 ? Optional.empty() : Optional.of("the pods were paused for "
+        + paused.toSeconds() + " s, which can cause the failover of a replicated database; if they are one, limit the"
+        + " pause with their annotation " + LIMIT);
+  }
+
+  /** The shortest that the agent or one of the pods allows. */
+  private Duration limit(Collection<Pod> users, Consumer<String> warn) {
+    var limits = new ArrayList<>(List.of(limit));
+    for (var pod : users.stream().filter(each -> !each.annotation(LIMIT).isEmpty()).toList()) {
+      GoDuration.find(pod.annotation(LIMIT)).filter(Duration::isPositive)
+          .ifPresentOrElse(limits::add, () -> warn.accept(Hook.invalid(pod, LIMIT, "a duration such as 15s")));
+    }
+    return Collections.min(limits);
+  }
+
   private Duration betweenHooks(Collection<Pod> users, List<Path> fileSystems, Consumer<String> warn, Freeze.Work work)
       throws IOException, InterruptedException {
-    var pre = hooks(users, "pre");
-    var undo = new Undo(users.stream().map(pod -> pods.cgroup(pod).toString()).toList(), hooks(users, "post"));
+    var pre = hooks.of(users, "pre", warn);
+    var undo =
+        new Undo(users.stream().map(pod -> pods.cgroup(pod).toString()).toList(), hooks.of(users, "post", warn));
+    var allowed = limit(users, warn);
     var failures = new LinkedHashMap<Hook, String>();
-    long hookMillis = Stream.concat(pre.stream(), undo.hooks().stream()).mapToLong(Hook::timeoutMillis).sum();
-    if (hookMillis == 0) {
-      return journaled(pre, undo, failures, work);
+    if (pre.isEmpty() && undo.hooks().isEmpty()) {
+      return journaled(pre, undo, allowed, failures, work);
     }
-    try (var thaw = FileSystemThaw.start(fileSystems, limit.plus(SLACK).plusMillis(hookMillis))) {
-      var paused = journaled(pre, undo, failures, work);
+    try (var thaw = FileSystemThaw.start(fileSystems, allowed.plus(SLACK).plus(hooks.limit().multipliedBy(2)))) {
+      var paused = journaled(pre, undo, allowed, failures, work);
       boolean thawed = thaw.finish();
       if (thawed) {
         warn.accept("a backup hook froze a file system of the node, which was thawed again; remove fsfreeze from it");
@@ -88,7 +112,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
       for (var failure : failures.entrySet()) {
         // A post hook's "fsfreeze --unfreeze" fails if nothing is frozen any more.
         if (failure.getKey().required() && !thawed) {
-          throw new IOException(failure.getValue() + REMEDY);
+          throw new IOException(failure.getValue() + PauseHooks.REMEDY);
         }
         warn.accept(failure.getValue());
       }
@@ -96,27 +120,20 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
     }
   }
 
-  private Duration journaled(List<Hook> pre, Undo undo, Map<Hook, String> failures, Freeze.Work work)
+  private Duration journaled(List<Hook> pre, Undo undo, Duration allowed, Map<Hook, String> failures, Freeze.Work work)
       throws IOException, InterruptedException {
     AtomicFile.writeSecret(journal, RecordJson.write(undo).toString());
     boolean cancelled = false;
     try {
-      for (var hook : pre) {
-        var failure = hook.run(pods.commands());
-        if (failure.isPresent() && hook.required()) {
-          throw new IOException(failure.get() + REMEDY);
-        }
-        failure.ifPresent(text -> failures.put(hook, text));
-      }
+      hooks.runPre(pre, failures);
       long began = BootClock.nanos();
-      Freeze.during(undo.cgroups().stream().map(Path::of).toList(), limit, work);
+      Freeze.during(undo.cgroups().stream().map(Path::of).toList(), allowed, work);
       return Duration.ofNanos(BootClock.nanos() - began);
     } catch (InterruptedException interrupted) {
       cancelled = true;
       throw interrupted;
     } finally {
-      // On another thread, which a cancellation does not interrupt.
-      var failed = CompletableFuture.supplyAsync(() -> runAll(undo.hooks()), Thread::startVirtualThread).join();
+      var failed = hooks.runPost(undo.hooks());
       failures.putAll(failed);
       // An agent that is stopping may have lost its runtime, and leaves the hooks to the next one.
       if (failed.isEmpty() || !(cancelled || Thread.currentThread().isInterrupted())) {
@@ -125,45 +142,36 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods) {
     }
   }
 
-  private List<Hook> hooks(Collection<Pod> users, String phase) throws IOException {
-    var hooks = new ArrayList<Hook>();
-    for (var pod : users) {
-      Hook.of(pod, phase, pods.containers(pod)).ifPresent(hooks::add);
+  /** Resumes the pods that an earlier agent has left frozen. It does not wait for anything that they do. */
+  void thaw() throws IOException {
+    for (var cgroup : outstanding().cgroups()) {
+      Freezer.thaw(Path.of(cgroup));
     }
-    return hooks;
-  }
-
-  private Map<Hook, String> runAll(List<Hook> hooks) {
-    var failures = new LinkedHashMap<Hook, String>();
-    for (var hook : hooks) {
-      try {
-        hook.run(pods.commands()).ifPresent(text -> failures.put(hook, text));
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        failures.put(hook, hook.title() + " was interrupted");
-      }
-    }
-    failures.values().forEach(text -> LOG.warn("After a volume backup, {}", text));
-    return failures;
   }
 
   /** Ends a pause that an earlier agent has left. */
   void recover() throws IOException, InterruptedException {
-    if (!Files.exists(journal)) {
-      return;
-    }
-    try {
-      var undo = RecordJson.parse(Files.readString(journal), Undo.class);
-      for (var cgroup : undo.cgroups()) {
-        Freezer.thaw(Path.of(cgroup));
-      }
-      var _ = runAll(undo.hooks());
-    } catch (IllegalArgumentException malformed) {
-      LOG.warn("Discarding {}; post hooks of the last backup may not have run: {}", journal, malformed.getMessage());
+    thaw();
+    var post = outstanding().hooks();
+    if (!post.isEmpty()) {
+      LOG.info("Running the post hooks of an interrupted backup: {}", post.stream().map(Hook::title).toList());
+      var _ = hooks.runPost(post);
     }
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    Files.delete(journal);
+    Files.deleteIfExists(journal);
+  }
+
+  private Undo outstanding() throws IOException {
+    try {
+      if (Files.exists(journal)) {
+        return RecordJson.parse(Files.readString(journal), Undo.class);
+      }
+    } catch (IllegalArgumentException malformed) {
+      LOG.warn("Discarding {}; post hooks of the last backup may not have run: {}", journal, malformed.getMessage());
+      Files.delete(journal);
+    }
+    return new Undo(List.of(), List.of());
   }
 }

@@ -1,11 +1,15 @@
 package dev.keelson.agent.volume.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.volume.jail.Bind;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
@@ -29,6 +33,7 @@ final class Restic {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{8,64}");
   /** Newer versions retry an unreachable bucket for a quarter of an hour. */
   private static final int CONNECT_SECONDS = 60;
+  private static final Pattern PERCENT = Pattern.compile("\\] +(\\d+)\\.\\d+%");
   private static final int KIB = 1_024;
 
   private final Jail jail;
@@ -44,6 +49,12 @@ final class Restic {
   /** A line of {@code --json}. */
   record Report(@JsonProperty("percent_done") double done, @JsonProperty("snapshot_id") String snapshot) {}
 
+  /** The output of {@code stats}. */
+  record Statistics(@JsonProperty("total_size") long bytes) {}
+
+  /** An element of the output of {@code snapshots}. */
+  record Listed(String id) {}
+
   /** @param work a directory for the cache, which the caller deletes */
   Restic(Jail jail, Path work, long bandwidth, Repository repository, Item item) throws IOException {
     this.jail = jail;
@@ -56,10 +67,18 @@ final class Restic {
       throw new IOException("a snapshot id of volume " + item.volume() + " is malformed; correct it in the ConfigMap"
           + " kube-system/keelson-volume-" + item.volume());
     }
-    var base = repository.base();
-    if (!base.startsWith(S3) && !(base.startsWith("/") && Files.isDirectory(Path.of(base)))) {
-      throw new IOException("the directory " + base + " does not exist on this node; create or mount it");
+    if (!hasBase(repository)) {
+      throw new IOException("the directory " + repository.base() + " does not exist on this node; create or mount it");
     }
+  }
+
+  static boolean hasBase(Repository repository) {
+    var base = repository.base();
+    return base.startsWith(S3) || (base.startsWith("/") && Files.isDirectory(Path.of(base)));
+  }
+
+  String location() {
+    return location;
   }
 
   /** Empty for S3. */
@@ -81,7 +100,7 @@ final class Restic {
     } catch (NoSuchFileException absent) {
       ids = List.of();
     }
-    return ids.isEmpty() && Files.notExists(Path.of(location, "config")) ? Optional.empty() : Optional.of(ids);
+    return Files.notExists(Path.of(location, "config")) ? Optional.empty() : Optional.of(ids);
   }
 
   private Optional<List<String>> listBucket() throws IOException, InterruptedException {
@@ -104,6 +123,9 @@ final class Restic {
   /** Creates the repository, which must be absent. */
   void init() throws IOException, InterruptedException {
     if (directory().isPresent()) {
+      if (!OwnedFiles.entries(Path.of(location, "snapshots")).isEmpty()) {
+        throw new IOException(location + " has snapshots, but no file \"config\"; bring it back, or delete the rest");
+      }
       WriteGuard.requireRoom(Path.of(repository.base()));
       var _ = Jail.find("restic"); // without restic, no directory is left behind
       Files.createDirectories(Path.of(location));
@@ -116,17 +138,77 @@ final class Restic {
    * live pass of a failed backup.
    *
    * @param live whether files may vanish meanwhile
+   * @param attempt see {@link Handling#attempt}
    */
-  Snapshot backup(Path data, Optional<String> parent, boolean live, Consumer<String> percent)
+  Snapshot backup(Path data, Optional<String> parent, boolean live, String attempt, Consumer<String> percent)
       throws IOException, InterruptedException {
     var ids = new ArrayList<String>();
-    var exit = write(List.of(new Bind(data, DATA, false)),
-        List.of("backup", "--json", "--host=keelson", parent.map(id -> "--parent=" + id).orElse("--force"), DATA),
-        directory(), line -> report(line, percent, ids::add));
+    var arguments = new ArrayList<>(
+        List.of("backup", "--json", "--host=keelson", parent.map(id -> "--parent=" + id).orElse("--force"), DATA));
+    if (!attempt.isEmpty()) {
+      arguments.add(tag(attempt));
+    }
+    var exit = write(List.of(new Bind(data, DATA, false)), arguments, directory(),
+        line -> report(line, percent, ids::add));
     if (ids.isEmpty() || !(exit.code() == 0 || (live && exit.code() == ResticErrors.INCOMPLETE))) {
       throw ResticErrors.explain(exit, location);
     }
     return new Snapshot(ids.getLast(), exit.code() == 0);
+  }
+
+  /** The snapshots that were saved with this {@link Handling#attempt}. */
+  List<String> of(String attempt) throws IOException, InterruptedException {
+    var json = read("snapshots", "--json", tag(attempt)).getBytes(UTF_8);
+    return Stream.of(RecordJson.decode(json, Listed[].class)).map(Listed::id).toList();
+  }
+
+  private static String tag(String attempt) {
+    return "--tag=attempt-" + attempt;
+  }
+
+  /** Checks the structure, and reads a part of the data. Empty if nothing is damaged. */
+  Optional<CheckErrors> check(String read, Consumer<String> progress) throws IOException, InterruptedException {
+    var errors = new CheckErrors();
+    progress.accept("checking");
+    var arguments = read.isEmpty() ? List.of("check") : List.of("check", "--read-data-subset=" + read);
+    var exit = Exit.await(start(List.of(), false, arguments), line -> PERCENT.matcher(line).results()
+        .forEach(done -> progress.accept("checking: " + done.group(1) + "%")), errors::add);
+    if (exit.mentions("repository contains errors", "loadindex returned errors")) {
+      return Optional.of(errors);
+    }
+    check(exit);
+    return Optional.empty();
+  }
+
+  /** Whether the index has all data of a snapshot. {@code restic check} does not name the damaged ones. */
+  boolean isWhole(String id) throws IOException, InterruptedException {
+    var exit = Exit.await(start(List.of(), false, List.of("stats", "--mode=raw-data", id)), _ -> { });
+    if (exit.mentions("not found", "ignoring \"")) { // the exit code is 0 if the snapshot itself is unreadable
+      return false;
+    }
+    check(exit);
+    return true;
+  }
+
+  /** The sum of the sizes of a snapshot's files. */
+  long bytes(String id) throws IOException, InterruptedException {
+    return RecordJson.decode(read("stats", "--json", id).getBytes(UTF_8), Statistics.class).bytes();
+  }
+
+  /** Since 0.16. */
+  boolean hasRepairCommand() throws IOException, InterruptedException {
+    return read("help").lines().anyMatch(line -> line.strip().startsWith("repair "));
+  }
+
+  void rebuildIndex() throws IOException, InterruptedException {
+    var arguments = hasRepairCommand() ? List.of("repair", "index") : List.of("rebuild-index");
+    check(write(List.of(), arguments, Optional.empty(), _ -> { }));
+  }
+
+  /** Returns whether it worked, which it does since 0.17. */
+  boolean repairPacks(List<String> ids) throws IOException, InterruptedException {
+    var arguments = Stream.concat(Stream.of("repair", "packs"), ids.stream()).toList();
+    return write(List.of(), arguments, Optional.empty(), _ -> { }).code() == 0;
   }
 
   /** Also works on a disk that is nearly full, because pruning is the way to get room. */
@@ -142,13 +224,19 @@ final class Restic {
       throws IOException, InterruptedException {
     var id = existing(candidates).flatMap(ids -> ids.stream().findFirst()).orElseThrow(() -> new IOException(location
         + " has none of the volume's snapshots; copy the repository there, or set --backup-volumes-repository"));
-    var arguments = new ArrayList<>(List.of("restore", id, "--json", "--target=/"));
+    extract(id, data, false, percent);
+    return id;
+  }
+
+  /** @param compare whether to read the restored files again, and compare them with the snapshot's checksums */
+  void extract(String id, Path data, boolean compare, Consumer<String> percent)
+      throws IOException, InterruptedException {
+    var arguments = new ArrayList<>(List.of("restore", id, "--json", "--target=/", "--verify=" + compare));
     if (read("restore", "--help").contains("--sparse")) {
       arguments.add("--sparse");
     }
     var process = start(List.of(new Bind(data, DATA, true)), false, arguments);
     check(Exit.await(process, line -> report(line, percent, _ -> { })));
-    return id;
   }
 
   private static void report(String line, Consumer<String> percent, Consumer<String> snapshot) {
@@ -222,13 +310,18 @@ final class Restic {
       binds.add(new Bind(Files.createDirectories(work), "/cache", true));
       environment.put("AWS_DEFAULT_REGION", repository.region());
       command.add("--repo=s3:" + repository.endpoint() + "/" + location.substring(S3.length()));
-      command.add("--cache-dir=/cache");
+      // restic would otherwise put the bucket into the host name for Amazon and Google.
+      command.addAll(List.of("--option=s3.bucket-lookup=path", "--cache-dir=/cache"));
       if (!repository.caPem().isEmpty()) {
         AtomicFile.writePublic(work.resolve("ca.pem"), repository.caPem());
         command.add("--cacert=/cache/ca.pem");
       }
     }
     command.addAll(arguments);
+    if (arguments.contains("packs")) { // it copies them to its working directory, which in the jail is read-only
+      binds.add(new Bind(Jail.find("restic"), "/restic", false));
+      command.addAll(0, List.of("sh", "-c", "cd /tmp && exec /restic \"$@\""));
+    }
     return jail.start(binds, environment, command);
   }
 }

@@ -18,6 +18,12 @@ final class ResticErrors {
     return exit.mentions("key does not exist", "repository does not exist") && !exit.mentions("bucket does not exist");
   }
 
+  /** For a repository of which the catalog has snapshots. */
+  static String vanished(String repository, String volume) {
+    return "the repository " + repository + " has vanished; mount its disk or bring it back, or start over by deleting"
+        + " what is left of it and the ConfigMap kube-system/keelson-volume-" + volume;
+  }
+
   static IOException unreachable(String repository, String cause) {
     return new IOException(
         "cannot reach " + repository + " (" + cause + "); check --backup-s3-endpoint and the node's network");

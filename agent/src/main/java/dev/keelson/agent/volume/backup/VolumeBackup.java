@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The passes of one volume's backup: while its pods run, while they are paused, and afterwards. */
 final class VolumeBackup {
@@ -35,13 +36,38 @@ final class VolumeBackup {
     return item.volume();
   }
 
-  void beforePause() throws IOException, InterruptedException {
-    var parents = restic.existing(item.snapshots());
-    if (parents.isEmpty()) {
-      restic.init();
+  void beforePause(RepositoryMounts mounts, String base, Consumer<String> warn)
+      throws IOException, InterruptedException {
+    var present = restic.existing(item.snapshots());
+    if (present.orElse(List.of()).isEmpty()) {
+      mounts.require(base);
     }
-    pass("backing up ", data, parents.flatMap(ids -> ids.stream().findFirst()));
+    pass("backing up ", data, present.isPresent() ? parent(present.get(), warn) : create());
     clonable = clones.arePossible(data);
+  }
+
+  private Optional<String> create() throws IOException, InterruptedException {
+    // The snapshots of other nodes may be in directories of their own, but a bucket is the same for all.
+    if (!item.snapshots().isEmpty() || (restic.directory().isEmpty() && !item.handling().kept().isEmpty())) {
+      throw new IOException(ResticErrors.vanished(restic.location(), item.volume()));
+    }
+    restic.init();
+    return Optional.empty();
+  }
+
+  /** restic takes its index on trust, so a new snapshot would refer to data that is gone. */
+  private Optional<String> parent(List<String> present, Consumer<String> warn)
+      throws IOException, InterruptedException {
+    var result = new Examination(restic, step -> progress.accept(step + " (" + item.volume() + ")"))
+        .of(present, item.handling().read(), true);
+    var problem = result.verdict().problem();
+    if (!result.usable()) {
+      throw new IOException(problem);
+    }
+    if (!problem.isEmpty()) {
+      warn.accept(problem + "; this backup has stored again what it needs");
+    }
+    return result.verdict().intact().stream().findFirst();
   }
 
   void duringPause() throws IOException, InterruptedException {
@@ -66,14 +92,22 @@ final class VolumeBackup {
     return snapshots.getLast().id();
   }
 
-  /** Forgets the other snapshots that this backup has saved. The next prune frees their space. */
+  /**
+   * Forgets the other snapshots that this backup has saved and, if it has succeeded, those of killed backups before it.
+   * The next prune frees their space.
+   */
   void keepOnly(Collection<String> good) throws IOException, InterruptedException {
-    restic.forget(snapshots.stream().map(Restic.Snapshot::id).filter(id -> !good.contains(id)).toList(), false);
+    var attempt = item.handling().attempt();
+    var saved = good.isEmpty() || attempt.isEmpty() ? snapshots.stream().map(Restic.Snapshot::id).toList()
+        : restic.of(attempt);
+    var kept = Stream.concat(good.stream(), item.handling().kept().stream()).toList();
+    restic.forget(saved.stream().filter(id -> kept.stream().noneMatch(id::startsWith)).toList(), false);
   }
 
   private void pass(String action, Path source, Optional<String> parent) throws IOException, InterruptedException {
     var title = action + item.volume();
     progress.accept(title);
-    snapshots.add(restic.backup(source, parent, snapshots.isEmpty(), done -> progress.accept(title + ": " + done)));
+    snapshots.add(restic.backup(source, parent, snapshots.isEmpty(), item.handling().attempt(),
+        done -> progress.accept(title + ": " + done)));
   }
 }

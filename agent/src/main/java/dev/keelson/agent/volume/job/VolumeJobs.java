@@ -106,7 +106,12 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
         case BACKUP -> {
           return backups.backup(job, progress);
         }
-        case FORGET -> backups.forget(job);
+        case CHECK, REHEARSE -> {
+          return backups.check(job, progress);
+        }
+        case FORGET -> {
+          return backups.forget(job);
+        }
         case EXPAND -> {
           for (var item : job.items()) {
             copies.homes().expand(copies.homes().home(item.volume()), item.bytes());

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,8 +49,8 @@ final class BackupsTest {
   private Path directory;
 
   private static Backups backups(BackupFixture node, long bandwidth) {
-    return new Backups(new Backups.Settings(node.root.resolve("state"), bandwidth, Duration.ofMinutes(1)), node.homes,
-        new Jail(node.root), node);
+    return new Backups(new Backups.Settings(node.root.resolve("state"), bandwidth, Duration.ofMinutes(1),
+        Duration.ofMinutes(1)), node.homes, new Jail(node.root), node);
   }
 
   private static Job job(Repository repository, String password, String... snapshots) {
@@ -99,7 +100,7 @@ final class BackupsTest {
     try (var node = new BackupFixture(directory, "ext4")) {
       fill(node.data);
       BackupFixture.awaitIdle(node.data);
-      var id = backup(node, "00000000");
+      var id = backup(node);
       assertEquals(List.of("suspend", "resume"), node.events.subList(node.events.size() - 2, node.events.size()));
       assertEquals(listing(node.data), listing(restore(node, "00000000", id)));
 
@@ -218,6 +219,9 @@ final class BackupsTest {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     server.createContext("/", exchange -> {
       paths.add(exchange.getRequestURI().getPath());
+      // For an address, the path has the bucket anyway.
+      ProcessHandle.current().descendants().flatMap(process -> process.info().arguments().stream())
+          .flatMap(Stream::of).filter(word -> word.contains("bucket-lookup")).forEach(paths::add);
       exchange.sendResponseHeaders(status.intValue(), -1);
       exchange.close();
     });
@@ -227,6 +231,8 @@ final class BackupsTest {
           "us-east-1", Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"), ""), "secret", "00000000");
       fails("has none of the volume's snapshots", () -> backups(node, 0).restore(job, node.data, _ -> { }));
       assertTrue(paths.contains("/bucket/volumes/pvc-1/config"), paths.toString());
+      assertTrue(paths.contains("--option=s3.bucket-lookup=path"), paths.toString());
+      fails("has vanished", () -> backups(node, 0).backup(job, _ -> { }));
       status.set(403);
       fails("check the S3 credentials", () -> backups(node, 0).backup(job, _ -> { }));
     } finally {

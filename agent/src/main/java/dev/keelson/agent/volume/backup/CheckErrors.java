@@ -1,0 +1,69 @@
+package dev.keelson.agent.volume.backup;
+
+import dev.keelson.orchestrator.volume.data.Handling;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Classifies the errors that {@code restic check} prints, which have no structured form. Any thread. */
+final class CheckErrors {
+  private static final Pattern CORRUPT_PACK =
+      Pattern.compile("(?:Pack ID does not match, want |pack (?=\\w+ contains \\d+ errors))([0-9a-f]{64})");
+  private static final Pattern CORRUPT_BLOB = Pattern.compile("(decrypting|decompressing) blob|invalid hash");
+  private static final Pattern WRONG_INDEX =
+      Pattern.compile("pack \\w+: (does not exist|unexpected file size)|error loading index|failed to download");
+  private static final Pattern OF_SNAPSHOTS = Pattern.compile("not found in (index|repository)|<snapshot/");
+  /** They become arguments of a command. */
+  private static final int PACKS_MAX = 1_000;
+
+  private final Set<String> corruptPacks = new TreeSet<>();
+  private boolean corrupt;
+  private boolean wrongIndex;
+  private boolean ofSnapshots;
+  private String first = "";
+
+  synchronized void add(String line) {
+    var pack = CORRUPT_PACK.matcher(line);
+    if (pack.find()) {
+      corrupt = true;
+      if (corruptPacks.size() < PACKS_MAX) {
+        corruptPacks.add(pack.group(1));
+      }
+    } else if (CORRUPT_BLOB.matcher(line).find()) {
+      corrupt = true;
+    } else if (WRONG_INDEX.matcher(line).find()) {
+      wrongIndex = true;
+    } else if (OF_SNAPSHOTS.matcher(line).find()) {
+      ofSnapshots = true;
+    } else if (!line.startsWith("Fatal:")) {
+      return;
+    }
+    first = first.isEmpty() ? Exit.brief(line) : first;
+  }
+
+  synchronized String first() {
+    return first;
+  }
+
+  /** Whether a file has other content than it should, which a new index does not reveal. */
+  synchronized boolean hasCorruption() {
+    return corrupt;
+  }
+
+  synchronized List<String> corruptPacks() {
+    return List.copyOf(corruptPacks);
+  }
+
+  /** Whether the index lists only data that exists. Then some snapshots are damaged, but a new one will not be. */
+  synchronized boolean concernOnlySnapshots() {
+    return ofSnapshots && !corrupt && !wrongIndex;
+  }
+
+  /** The smallest part of the data that includes a corrupt file; restic divides them by the first byte of the id. */
+  synchronized String reread() {
+    return corruptPacks.stream().findFirst()
+        .map(id -> (HexFormat.fromHexDigits(id, 0, 2) + 1) + "/" + Handling.PARTS_MAX).orElse("");
+  }
+}

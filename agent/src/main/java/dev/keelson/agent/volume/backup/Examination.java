@@ -1,0 +1,116 @@
+package dev.keelson.agent.volume.backup;
+
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.base.Sha256;
+import dev.keelson.base.file.AtomicFile;
+import dev.keelson.orchestrator.volume.data.Handling;
+import dev.keelson.orchestrator.volume.data.Verdict;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out which snapshots of a repository can be restored, and repairs what restic can. A repair only makes the index
+ * forget data that is gone or corrupt. The next backup then stores it again if the volume still has it, which also
+ * heals earlier snapshots.
+ */
+record Examination(Restic restic, Consumer<String> progress) {
+  private static final Logger LOG = LoggerFactory.getLogger(Examination.class);
+
+  /**
+   * The outcome.
+   *
+   * @param usable whether a new snapshot would be intact
+   */
+  record Result(Verdict verdict, boolean usable) {}
+
+  /** @param present the snapshots in question that have a file in the repository */
+  Result of(List<String> present, String read, boolean repair) throws IOException, InterruptedException {
+    var found = restic.check(read, progress);
+    if (found.isEmpty()) {
+      return new Result(new Verdict(present, "", "", false), true);
+    }
+    var damage = restic.location() + " is damaged (" + found.get().first() + ")";
+    var remedy = "; the next backup repairs what it can";
+    var left = found;
+    if (repair) {
+      try {
+        left = repair(found.get(), read);
+        remedy = "; repair it with restic 0.17 or later, or install that on the node";
+      } catch (IOException failed) {
+        remedy = ", and its repair failed: " + failed.getMessage();
+      }
+    }
+    if (left.isPresent() && !left.get().concernOnlySnapshots()) {
+      return new Result(new Verdict(List.of(), damage + remedy, left.get().reread(), false), false);
+    }
+    var intact = new ArrayList<String>();
+    for (var id : restic.existing(present).orElse(List.of())) { // the repair may have set some aside
+      if (left.isEmpty() || restic.isWhole(id)) {
+        intact.add(id);
+      }
+    }
+    return new Result(new Verdict(intact, damage, "", false), true);
+  }
+
+  /** Returns the errors that remain. */
+  private Optional<CheckErrors> repair(CheckErrors errors, String read) throws IOException, InterruptedException {
+    progress.accept("repairing");
+    if (restic.directory().isPresent()) {
+      // restic can neither forget such a snapshot nor prune beside it.
+      for (var snapshot : OwnedFiles.entries(restic.directory().get().resolve("snapshots"))) {
+        var _ = setAsideIfCorrupt(snapshot);
+      }
+    }
+    restic.rebuildIndex();
+    boolean searches = errors.hasCorruption() && (restic.directory().isPresent() || restic.hasRepairCommand());
+    var left = restic.check(searches ? Handling.ALL_DATA : read, progress);
+    var packs = left.map(CheckErrors::corruptPacks).orElse(List.of());
+    if (packs.isEmpty() || !remove(packs)) {
+      return left;
+    }
+    restic.rebuildIndex();
+    return restic.check("", progress);
+  }
+
+  /** Returns whether all are gone. Newer versions of restic first save the intact parts of each file. */
+  private boolean remove(List<String> packs) throws IOException, InterruptedException {
+    if (restic.hasRepairCommand() && restic.repairPacks(packs)) {
+      return true;
+    }
+    var directory = restic.directory();
+    boolean all = directory.isPresent();
+    for (var id : packs) {
+      all = all && setAsideIfCorrupt(directory.orElseThrow().resolve("data", id.substring(0, 2), id));
+    }
+    return all;
+  }
+
+  /** Each file is named by its SHA-256. Reading it again rules out that only the first read went wrong. */
+  private boolean setAsideIfCorrupt(Path file) throws IOException {
+    var name = String.valueOf(file.getFileName());
+    if (!name.matches("[0-9a-f]{64}") || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    var digest = Sha256.newDigest();
+    try (var in = new DigestInputStream(Files.newInputStream(file), digest)) {
+      in.transferTo(OutputStream.nullOutputStream());
+    }
+    if (Sha256.hex(digest).equals(name)) {
+      return false;
+    }
+    var aside = Files.createDirectories(restic.directory().orElseThrow().resolve("corrupt")).resolve(name);
+    AtomicFile.commit(file, aside);
+    LOG.warn("Moved the corrupt file {} to {}", file, aside);
+    return true;
+  }
+}

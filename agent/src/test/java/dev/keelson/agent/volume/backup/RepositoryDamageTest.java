@@ -1,0 +1,162 @@
+package dev.keelson.agent.volume.backup;
+
+import static dev.keelson.agent.volume.backup.BackupFixture.VOLUME;
+import static dev.keelson.agent.volume.backup.BackupFixture.fails;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.data.Handling;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Peer;
+import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Accidents of repositories, with the real restic. */
+@Timeout(300)
+final class RepositoryDamageTest {
+  private static final String HIT = " | xargs -I % dd if=/dev/zero of=% bs=1 count=8 seek=50 conv=notrunc status=none";
+  private static final String DATA = "find data -type f -size +1M";
+
+  private BackupFixture node;
+  private Backups backups;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    node = new BackupFixture(directory, "ext4");
+    var limit = Duration.ofMinutes(1);
+    backups = new Backups(new Backups.Settings(node.root.resolve("state"), 0, limit, limit), node.homes,
+        new Jail(node.root), node);
+    fill("file");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  private void fill(String name) throws Exception {
+    Tools.HERE.run("sh", "-c", "head -c 2000000 /dev/urandom >\"$0\"", node.data.resolve(name).toString());
+    BackupFixture.awaitIdle(node.data);
+  }
+
+  private void inRepository(String script) throws Exception {
+    Tools.HERE.run("sh", "-ec", "cd \"$0\"; " + script, node.base.resolve(VOLUME).toString());
+  }
+
+  private Job job(Job.Kind kind, Handling handling, String... snapshots) {
+    return new Job("job", kind, "", List.of(new Item(VOLUME, 0, false, VOLUME, "secret", List.of(snapshots), handling)),
+        new Repository(node.base.toString(), "", "", Map.of(), ""), Peer.NONE);
+  }
+
+  private String backup(Handling handling, String... parent) throws Exception {
+    return requireNonNull(backups.backup(job(Job.Kind.BACKUP, handling, parent), _ -> { }).get(VOLUME));
+  }
+
+  private Verdict check(Job.Kind kind, Handling handling, String... snapshots) throws Exception {
+    return RecordJson.parse(requireNonNull(backups.check(job(kind, handling, snapshots), _ -> { }).get(VOLUME)),
+        Verdict.class);
+  }
+
+  private static Handling reading(String part, boolean repair) {
+    return new Handling(List.of(), "", part, repair);
+  }
+
+  private static Handling keeping(String attempt, String... snapshots) {
+    return new Handling(List.of(snapshots), attempt, "", true);
+  }
+
+  private long snapshots() throws IOException {
+    return OwnedFiles.entries(node.base.resolve(VOLUME).resolve("snapshots")).size();
+  }
+
+  @Test
+  void without_its_mount_no_repository_is_created_and_nothing_is_forgotten() throws Exception {
+    Tools.HERE.run("mount", "-t", "tmpfs", "-o", "size=1G", "tmpfs", node.base.toString());
+    var first = backup(Handling.NONE);
+    Tools.HERE.run("umount", node.base.toString());
+
+    fails("is not mounted at " + node.base, () -> backup(Handling.NONE));
+    Files.delete(node.root.resolve("state/mounts.json"));
+    fails("has vanished", () -> backup(Handling.NONE, first));
+    fails("has vanished", () -> backups.forget(job(Job.Kind.FORGET, Handling.NONE, first)));
+    assertTrue(check(Job.Kind.CHECK, Handling.NONE, first).problem().contains("has vanished"));
+    assertEquals(List.of(), OwnedFiles.entries(node.base));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {DATA + " -delete", DATA + HIT, DATA + " | xargs truncate -s 1500000",
+      "find data -type f -size -100" + HIT, "find index -type f" + HIT, "rm index/*", "find snapshots -type f" + HIT})
+  void a_check_finds_damage_and_the_next_backup_can_be_restored(String damage) throws Exception {
+    var first = backup(Handling.NONE);
+    inRepository(damage);
+    var verdict = check(Job.Kind.CHECK, reading(Handling.ALL_DATA, false), first);
+    assertEquals(List.of(), verdict.intact());
+    assertTrue(verdict.problem().contains("is damaged"), verdict.problem());
+
+    var second = backup(reading(verdict.reread(), true), first);
+    var restored = Files.createDirectory(node.root.resolve("restored"));
+    backups.restore(job(Job.Kind.RESTORE, Handling.NONE, second), restored, _ -> { });
+    assertEquals(-1, Files.mismatch(node.data.resolve("file"), restored.resolve("file")));
+    assertEquals(new Verdict(List.of(second), "", "", false),
+        check(Job.Kind.CHECK, reading(Handling.ALL_DATA, false), second));
+  }
+
+  @Test
+  void a_snapshot_whose_data_is_gone_for_good_is_told_from_the_others_and_cannot_replace_them() throws Exception {
+    var first = backup(Handling.NONE);
+    inRepository(DATA + " -delete");
+    fill("file");
+    var second = backup(Handling.NONE, first);
+    assertEquals(List.of(second), check(Job.Kind.CHECK, reading("", true), second, first).intact());
+
+    fails("must stay", () -> backups.forget(job(Job.Kind.FORGET, keeping("", "00000000"), second)));
+    var third = backup(Handling.NONE, second);
+    assertTrue(backups.forget(job(Job.Kind.FORGET, keeping("", second), third)).containsKey("warning"));
+    assertEquals(Map.of(), backups.forget(job(Job.Kind.FORGET, keeping("", second), first)));
+    assertEquals(new Verdict(List.of(second), "", "", false), check(Job.Kind.CHECK, Handling.NONE, second, first));
+  }
+
+  @Test
+  void a_backup_forgets_what_killed_ones_have_left_and_nothing_else() throws Exception {
+    var ofAnotherHistory = backup(keeping("other"));
+    var catalogued = backup(keeping("mine"));
+    backup(keeping("mine", catalogued), catalogued); // its server is killed
+    var last = backup(keeping("mine", catalogued), catalogued);
+    assertEquals(3, snapshots());
+    assertEquals(3, check(Job.Kind.CHECK, Handling.NONE, last, catalogued, ofAnotherHistory).intact().size());
+  }
+
+  @Test
+  void a_rehearsal_restores_where_there_is_room_and_leaves_nothing() throws Exception {
+    var id = backup(Handling.NONE);
+    assertEquals(new Verdict(List.of(id), "", "", true), check(Job.Kind.REHEARSE, Handling.NONE, id));
+    node.homes.keepFree(bytes -> bytes);
+    assertEquals(new Verdict(List.of(id), "", "", false), check(Job.Kind.REHEARSE, Handling.NONE, id));
+    node.homes.keepFree(_ -> 0);
+    inRepository(DATA + HIT);
+    assertEquals(List.of(), check(Job.Kind.REHEARSE, Handling.NONE, id).intact());
+    assertFalse(Files.exists(node.root.resolve("state/rehearsal")));
+  }
+}
