@@ -243,6 +243,45 @@ final class VolumesIT {
     cluster.awaitOnlyCopy("kept", 2);
   }
 
+  @Test
+  void a_vanished_repository_fails_the_backup_and_a_damaged_one_heals() {
+    cluster.create("frail", "local", 2);
+    var sum = cluster.in("frail").succeeds("head -c 3000000 /dev/urandom >file; sha256sum file");
+    server.succeeds(save("frail"));
+    var repository = REPOSITORIES + "/" + cluster.volume("frail");
+
+    during(1, "mv %s %1$s.away".formatted(repository), "mv %s.away %1$s".formatted(repository), () -> {
+      server.refuses("has vanished", save("frail"));
+      server.untilContains("default/frail is lost", "keelson status || true");
+    });
+    server.succeeds(save("frail"));
+
+    server.succeeds("find " + repository + "/data -type f -size +1M -delete");
+    assertTrue(server.run("keelson backup verify").out().matches("(?s).*default/frail: snapshot [^\n]* is damaged.*"));
+    server.succeeds(save("frail"));
+    assertTrue(server.succeeds("keelson backup rehearse").contains("matches its checksums"));
+    server.untilContains("the last rehearsal succeeded", "keelson status || true");
+    server.succeeds("keelson volumes restore frail");
+    assertEquals(sum, cluster.in("frail").succeeds("sha256sum file"));
+  }
+
+  @Test
+  void an_agent_starts_while_a_post_hook_waits_and_the_next_backup_forgets_the_killed_one() {
+    cluster.create("hooked", "local", 2);
+    server.succeeds("""
+        kubectl annotate pod hooked post.hook.backup.velero.io/timeout=1000h \\
+          post.hook.backup.velero.io/command='["sh", "-c", "cd /data; touch began; until [ -e go ]; do sleep 1; done"]'
+        systemd-run --collect --unit=hooked\s""" + save("hooked"));
+    cluster.in("hooked").until("", "test -e began");
+    server.succeeds("systemctl kill --signal=KILL hooked");
+    site.machine(2).succeeds("systemctl restart keelson-agent");
+    cluster.awaitAgent(2);
+
+    cluster.in("hooked").succeeds("touch go");
+    server.succeeds(save("hooked"));
+    assertEquals("1\n", cluster.withRestic("hooked").succeeds("restic --no-lock list snapshots | wc -l"));
+  }
+
   /** The pod ignores SIGTERM, so its grace period keeps the move from its commit. */
   @Test
   void a_cancelled_move_leaves_the_volume_and_its_pod_on_their_node() {

@@ -28,12 +28,15 @@ import picocli.CommandLine.Spec;
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
-        "Saves, lists, verifies and prunes backups of the cluster.",
+        "Saves, lists, verifies, rehearses and prunes backups of the cluster.",
         "Run it as root on a server. A backup is one encrypted file with the store and the cluster's keys. To restore"
             + " it, you need the server token (\"keelson token --as=server\") or the passphrase: keep that elsewhere."
     },
     footer = {"", "Example: sudo keelson backup save"})
 public final class BackupCommand implements Callable<Integer> {
+  private static final String KUBECONFIG =
+      "The kubeconfig of the server's administrator (default: as configured, or else CERT-DIR/admin.conf).";
+
   @Spec
   private @Nullable CommandSpec spec;
 
@@ -43,15 +46,23 @@ public final class BackupCommand implements Callable<Integer> {
         description = "How long to wait for a backup that is already running (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE",
-        description = "The kubeconfig of the server's administrator (default: as configured, or else"
-            + " CERT-DIR/admin.conf).")
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = KUBECONFIG)
+    private @Nullable Path kubeconfig;
+  }
+
+  /** For the subcommands that decrypt a backup. */
+  static final class Reading {
+    @Option(names = "--token-file", paramLabel = "FILE",
+        description = "File with the server token that encrypts the backup (default: this server's token).")
+    private @Nullable Path token;
+
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = KUBECONFIG)
     private @Nullable Path kubeconfig;
   }
 
   @Override
   public Integer call() {
-    throw new ParameterException(command(), "missing subcommand: save, list, verify or prune");
+    throw new ParameterException(command(), "missing subcommand: save, list, verify, rehearse or prune");
   }
 
   @Command(name = "save", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
@@ -90,19 +101,34 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   @Command(name = "verify", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
-      description = "Checks a backup's checksum, and decrypts it if its token or passphrase is at hand.")
-  void verify(@Mixin ServerOptions options,
-      @Option(names = "--token-file", paramLabel = "FILE", description = "File with the server token that encrypts the"
-          + " backup (default: this server's token).") @Nullable Path token,
+      description = "Checks a backup's checksum. If its token or passphrase is at hand, it also decrypts it, and has"
+          + " the nodes read all data of its volumes.")
+  void verify(@Mixin ServerOptions options, @Mixin Reading reading,
+      @Option(names = "--no-volumes", description = "Check only the store, which needs no running cluster.")
+      boolean noVolumes,
       @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file or an s3:// URL (default: the newest"
-          + " backup in the backup directory, and that in S3).") @Nullable String file) throws IOException {
-    if (token != null && options.givesPassphrase()) {
+          + " backup in the backup directory, and that in S3).") @Nullable String file)
+      throws IOException, InterruptedException {
+    verifying(options, reading).verify(Optional.ofNullable(file), !noVolumes);
+  }
+
+  @Command(name = "rehearse", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
+      description = "Restores a backup's store and volumes into temporary directories, checks them, and deletes them."
+          + " The cluster keeps running with its own data.")
+  void rehearse(@Mixin ServerOptions options, @Mixin Reading reading,
+      @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file or an s3:// URL (default: the newest"
+          + " backup in the backup directory).") @Nullable String file) throws IOException, InterruptedException {
+    verifying(options, reading).rehearse(Optional.ofNullable(file));
+  }
+
+  private Verifying verifying(ServerOptions options, Reading reading) throws IOException {
+    if (reading.token != null && options.givesPassphrase()) {
       throw new UserError("a backup has either a token or a passphrase: remove --token-file or --passphrase-file");
     }
-    var server = options.server();
-    var given = options.givesPassphrase() ? server.files().secret()
-        : Optional.ofNullable(token).map(BackupSecret::ofTokenFile);
-    new Inspecting(server, this::print).verify(Optional.ofNullable(file), given);
+    Logs.start("off", List.of(), false); // the store and the API client log
+    var server = options.server(reading.kubeconfig);
+    return new Verifying(server, options.givesPassphrase() ? server.files().secret()
+        : Optional.ofNullable(reading.token).map(BackupSecret::ofTokenFile), this::print);
   }
 
   @Command(name = "prune", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,

@@ -1,17 +1,12 @@
 package dev.keelson.setup.backup;
 
 import dev.keelson.base.UserError;
-import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.operations.backup.BackupSource;
 import dev.keelson.orchestrator.operations.backup.destination.BackupNames;
 import dev.keelson.orchestrator.operations.backup.destination.BackupTarget;
 import dev.keelson.orchestrator.operations.backup.destination.DirectoryTarget;
-import dev.keelson.orchestrator.operations.backup.file.BackupFile;
-import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** {@code keelson backup list} and {@code verify}. They change nothing, and need no server. */
+/** {@code keelson backup list}, and the choice of the newest backup. It changes nothing, and needs no server. */
 record Inspecting(ServerOptions.Server server, Consumer<String> out) {
   /** Not /tmp, which is often in memory. */
   static final Path DOWNLOADS = Path.of(System.getenv().getOrDefault("TMPDIR", "/var/tmp"));
@@ -53,50 +48,36 @@ record Inspecting(ServerOptions.Server server, Consumer<String> out) {
         .orElse(ROW.formatted("unreadable", "-", "-", "-", size, "-", "-", location));
   }
 
-  /** {@code given} must open the backup; the server's own secret is used if it is the backup's. */
-  void verify(Optional<String> location, Optional<BackupSecret> given) throws IOException {
-    if (location.isPresent()) {
-      verify(BackupSource.open(location.get(), server.targets().s3(), DOWNLOADS), given);
-      return;
-    }
-    for (var target : targets()) {
-      verify(target.open(newest(target, SystemTime.CLOCK.instant())), given);
-    }
-  }
-
-  /** A backup that was taken while the clock was ahead counts only if there is no other. */
-  static String newest(BackupTarget target, Instant now) throws IOException {
+  /**
+   * The name of the newest backup. Revisions decide, because a clock can be wrong. Throws a {@link UserError} if the
+   * newest is damaged or gone, since the check of an older one would say nothing about it.
+   *
+   * @param latest the last backup that this server is known to have saved for these targets
+   * @param now only chooses between the backups of several clusters, and between those of the same revision
+   */
+  static String newest(BackupTarget target, Optional<Manifest> latest, Instant now) throws IOException {
     var backups = backups(target);
-    if (backups.isEmpty()) {
-      throw new UserError("there is no backup in " + target.location("") + ": run \"keelson backup save\"");
+    Comparator<Manifest> byTime =
+        Comparator.comparing((Manifest each) -> !each.taken().isAfter(now)).thenComparing(Manifest::taken);
+    var model = latest.or(() -> backups.stream().flatMap(found -> found.manifest().stream()).max(byTime));
+    var newest = backups.stream().filter(found -> found.manifest().filter(manifest -> model.stream().anyMatch(own ->
+            own.cluster().equals(manifest.cluster()) && own.storeClusterId().equals(manifest.storeClusterId())))
+        .isPresent())
+        .max(Comparator.comparing(found -> found.manifest().orElseThrow(),
+            Comparator.comparingLong(Manifest::revision).thenComparing(byTime)));
+    long revision = newest.flatMap(Found::manifest).map(Manifest::revision).orElse(-1L);
+    if (latest.isPresent() && revision < latest.get().revision()) {
+      throw new UserError("this server's last backup " + target.location(BackupNames.of(latest.get())) + " is missing"
+          + " or damaged: run \"keelson backup save\", or name an older one");
     }
-    return backups.reversed().stream()
-        .filter(found -> found.manifest().filter(manifest -> !manifest.taken().isAfter(now)).isPresent())
-        .findFirst().orElse(backups.getLast()).file().name();
+    // Opening an unreadable file that claims to be later reports its damage.
+    return newest.flatMap(Found::manifest).flatMap(best -> backups.stream().filter(found -> found.manifest().isEmpty()
+            && BackupNames.time(found.file().name(), best).filter(best.taken()::isBefore).isPresent()).findFirst())
+        .or(() -> newest).or(() -> backups.stream().findFirst()).map(found -> found.file().name()).orElseThrow(
+            () -> new UserError("there is no backup in " + target.location("") + ": run \"keelson backup save\""));
   }
 
-  private void verify(BackupFile opened, Optional<BackupSecret> given) throws IOException {
-    try (var backup = opened) {
-      var manifest = backup.manifest();
-      var secret = given.isPresent() ? given : ownSecret(manifest);
-      if (secret.isPresent()) {
-        backup.unlock(secret.get()).verify();
-      }
-      out.accept("%s is intact: revision %d of cluster %s, saved on %s at %s by Keelson %s.".formatted(backup.name(),
-          manifest.revision(), BackupNames.cluster(manifest), manifest.server(), manifest.time(), manifest.version()));
-      out.accept(secret.isPresent() ? "It was decrypted with " + manifest.protection() + "."
-          : "Only its checksum was checked. To decrypt it, give " + manifest.protection() + " with "
-              + (manifest.needsPassphrase() ? "--passphrase-file." : "--token-file."));
-    }
-  }
-
-  private Optional<BackupSecret> ownSecret(Manifest manifest) throws IOException {
-    var files = server.files();
-    return files.passphrase().isEmpty() && !Files.isReadable(files.certDir()) ? Optional.empty()
-        : files.secret().filter(secret -> secret.tokenId().equals(manifest.tokenId()));
-  }
-
-  private List<BackupTarget> targets() throws IOException {
+  List<BackupTarget> targets() throws IOException {
     server.targets().check();
     var targets = new ArrayList<BackupTarget>(List.of(server.targets().directory()));
     server.targets().bucket(DOWNLOADS).ifPresent(targets::add);

@@ -80,7 +80,7 @@ final class ClusterCheck {
             config.identity().certificate().getNotAfter().toInstant()));
   }
 
-  /** The verdict does not depend on them, and a user who may see the status need not be allowed to list them. */
+  /** A user who may see the status need not be allowed to list them, so a refusal is no problem. */
   private static void addVolumes(Report report, Servers servers, String url) {
     var client = servers.client(url);
     var volumes = servers.start(url, () -> client.list(PersistentVolume.TYPE, Selection.ALL));

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /** A real store with the files of a server around it, and a clock that tests move. */
@@ -73,8 +74,12 @@ final class BackedUpServer implements AutoCloseable {
   }
 
   Saver saver() {
+    return saver(_ -> { });
+  }
+
+  Saver saver(Consumer<String> progress) {
     return new Saver(files(), () -> new StoreState(store.view(), storeId, 1, () -> { }),
-        new DiskSpace(data, reserveBytes), () -> now, _ -> { });
+        new DiskSpace(data, reserveBytes), () -> now, progress);
   }
 
   BackupFlags targets(String... flags) {

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
 import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.volume.SavedVolumes;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.store.StoreDump;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -306,5 +308,39 @@ final class BackupTest {
     tickAfter(Duration.ofDays(-400), schedule);
     assertEquals(1, server.backupFiles().size());
     assertFalse(Files.exists(future));
+  }
+
+  @Test
+  void a_backup_elsewhere_does_not_hide_that_the_disk_is_missing() throws Exception {
+    Files.delete(server.save());
+    new BackupState(server.data).record(new BackupDisk(server.backups.toString(), server.backups.toString()));
+    server.save("--backup-dir=" + home.resolve("elsewhere"));
+    refused("is not mounted at " + server.backups, () -> server.save());
+  }
+
+  @Test
+  void a_trial_restore_reads_the_catalog_and_its_key_from_the_backup_and_leaves_nothing() throws Exception {
+    var scratch = Files.createDirectory(home.resolve("scratch"));
+    var trial = new TrialRestore(scratch, new DiskSpace(server.data, 0));
+    var secret = server.files().requireSecret();
+    try (var backup = BackupFile.open(server.save())) {
+      assertFalse(backup.unlock(secret).verifyAndFind(SavedVolumes.MARK));
+    }
+    server.put("/registry/persistentvolumes/pv", Bytes.utf8("{}"));
+    server.put("/registry/configmaps/kube-system/keelson-volume-pv", Bytes.utf8("""
+        {"metadata": {"labels": {"keelson.dev/volume-backups": "true"}},
+         "data": {"record": "{\\"volume\\": \\"pv\\", \\"copies\\": [{\\"snapshot\\": \\"s\\"}]}"}}"""));
+    try (var backup = BackupFile.open(server.save())) {
+      refused("lacks the Secret", () -> trial.run(backup, backup.unlock(secret)));
+    }
+    server.put("/registry/secrets/kube-system/keelson-volume-backups", Bytes.utf8("{\"data\": {\"key\": \"YQ==\"}}"));
+    try (var backup = BackupFile.open(server.save())) {
+      assertTrue(backup.unlock(secret).verifyAndFind(SavedVolumes.MARK));
+      var saved = trial.run(backup, backup.unlock(secret));
+      assertEquals("s", saved.catalog().getFirst().copies().getFirst().snapshot());
+      assertEquals(Set.of("pv"), saved.existing());
+      assertArrayEquals(new byte[] {'a'}, saved.key().orElseThrow().data().find("key").orElseThrow());
+    }
+    assertArrayEquals(new String[0], scratch.toFile().list());
   }
 }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
+import dev.keelson.store.model.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +37,10 @@ final class IncompleteBackupTest implements VolumeBackups {
   private final Schedule schedule;
   private final List<String> owners = new ArrayList<>();
   private Optional<String> lacking = Optional.empty();
+  private final List<String> attempts = new ArrayList<>();
+  private final CountDownLatch copying = new CountDownLatch(1);
+  private CountDownLatch mayFinish = new CountDownLatch(0);
+  private Optional<String> loss = Optional.empty();
   private Instant reusedSince = Instant.MIN;
   private List<Instant> retainedTimes = List.of();
 
@@ -44,16 +52,19 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Override
-  public Optional<String> copy(VolumeSettings settings, String owner, Instant since) {
-    owners.add(owner);
-    reusedSince = since;
+  public Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException {
+    owners.add(round.owner());
+    attempts.add(round.attempt());
+    reusedSince = round.since().time();
+    copying.countDown();
+    mayFinish.await();
     return lacking;
   }
 
   @Override
-  public int prune(VolumeSettings settings, String owner, List<Instant> retained) {
-    retainedTimes = retained;
-    return 0;
+  public Pruned prune(VolumeSettings settings, Series series) {
+    retainedTimes = series.retained().stream().map(Moment::time).toList();
+    return new Pruned(0, loss);
   }
 
   @AfterEach
@@ -65,6 +76,10 @@ final class IncompleteBackupTest implements VolumeBackups {
   private List<String> tickAfter(Duration time) throws IOException, InterruptedException {
     server.now = server.now.plus(time);
     schedule.tick();
+    return reasons();
+  }
+
+  private List<String> reasons() throws IOException {
     var reasons = new ArrayList<String>();
     for (var file : server.backupFiles()) {
       try (var backup = BackupFile.open(file)) {
@@ -148,5 +163,75 @@ final class IncompleteBackupTest implements VolumeBackups {
     assertThrows(UserError.class, () -> saver.saveAs(file.toString(), targets));
     assertTrue(Files.exists(file));
     assertEquals(List.of(PINNED), owners);
+  }
+
+  @Test
+  void a_lost_snapshot_fails_the_backup_and_the_retry_copies_everything_again() throws Exception {
+    loss = Optional.of("shop/db: snapshot 1 cannot be restored");
+    tickAfter(Duration.ZERO);
+    assertTrue(schedule.failure().orElseThrow().message().startsWith(loss.orElseThrow()));
+    loss = Optional.empty();
+    assertEquals(List.of("scheduled", "scheduled"), tickAfter(RETRY));
+    assertEquals(server.now.minus(RETRY), reusedSince);
+    assertEquals(Optional.empty(), schedule.failure());
+  }
+
+  @Test
+  void the_mark_of_snapshots_lasts_until_no_volume_is_lacking() throws Exception {
+    lacking = Optional.of("shop/db: the agent was killed");
+    tickAfter(Duration.ZERO);
+    lacking = Optional.empty();
+    tickAfter(RETRY);
+    tickAfter(INTERVAL);
+    assertEquals(attempts.get(0), attempts.get(1));
+    assertNotEquals(attempts.get(1), attempts.get(2));
+  }
+
+  @Test
+  void a_backup_elsewhere_does_not_end_the_failure_of_the_schedule(@TempDir Path other) throws Exception {
+    lacking = Optional.of("shop/db: node b is down");
+    tickAfter(Duration.ZERO);
+    lacking = Optional.empty();
+    saver.save(server.targets("--backup-dir=" + other).or(targets), "manual", false);
+    assertTrue(schedule.failure().isPresent());
+  }
+
+  @Test
+  void the_store_is_saved_while_a_volume_takes_long_and_that_backup_is_replaced() throws Exception {
+    mayFinish = new CountDownLatch(1);
+    var interim = new ArrayList<String>();
+    var impatient = server.saver(line -> {
+      if (line.contains("meanwhile")) {
+        interim.add(line);
+        mayFinish.countDown();
+      }
+    }).with(this, Duration.ZERO);
+    try (var _ = impatient.lock(Duration.ZERO)) {
+      impatient.save(targets, "manual", true);
+    }
+    assertEquals(1, interim.size());
+    assertEquals(List.of("manual"), reasons());
+  }
+
+  @Test
+  void a_command_that_waits_for_a_volume_holds_up_neither_an_upgrade_nor_the_schedule() throws Exception {
+    mayFinish = new CountDownLatch(1);
+    var command = new FutureTask<>(() -> {
+      try (var _ = saver.lock(Duration.ZERO)) {
+        return saver.saveAs(server.data.resolve("named").toString(), targets);
+      }
+    });
+    Thread.startVirtualThread(command);
+    try {
+      copying.await();
+      server.save();
+      server.put("key", Bytes.utf8("value"));
+      new Schedule(INTERVAL, targets, server.saver().with(this, Duration.ZERO), new BackupState(server.data),
+          () -> server.now, _ -> { }).tick();
+      assertEquals(List.of("manual", "interim"), reasons());
+    } finally {
+      mayFinish.countDown();
+    }
+    assertEquals("manual", command.get().manifest().reason());
   }
 }

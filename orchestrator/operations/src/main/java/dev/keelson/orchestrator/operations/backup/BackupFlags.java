@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,10 @@ public final class BackupFlags {
   /** Empty if no volumes are chosen. */
   public Optional<VolumeSettings> volumes() {
     return volumes.settings(s3Folder(), s3);
+  }
+
+  public Duration volumeTimeout() {
+    return volumes.timeout();
   }
 
   public S3Flags s3() {

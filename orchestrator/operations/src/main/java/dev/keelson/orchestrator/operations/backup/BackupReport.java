@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.operations.backup.BackupState.Good;
 import dev.keelson.serving.metrics.Family;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ record BackupReport(Schedule schedule, InstantSource clock) {
     schedule.lastGood().ifPresent(good -> backup.put("time", good.manifest().time()).put("ageSeconds", age(good))
         .put("revision", good.manifest().revision()).put("file", good.file()));
     schedule.failure().ifPresent(failure -> backup.put("error", failure.message()));
+    schedule.rehearsed().ifPresent(last -> backup.put("rehearsalTime", last.time())
+        .put("rehearsalAgeSeconds", age(Instant.parse(last.time()))));
   }
 
   List<Family> families() {
@@ -36,6 +39,10 @@ record BackupReport(Schedule schedule, InstantSource clock) {
   }
 
   private long age(Good good) {
-    return Math.max(0, Duration.between(good.manifest().taken(), clock.instant()).toSeconds());
+    return age(good.manifest().taken());
+  }
+
+  private long age(Instant time) {
+    return Math.max(0, Duration.between(time, clock.instant()).toSeconds());
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.backup;
 
+import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.shared.Records;
@@ -14,17 +15,21 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code DATA-DIR/member/backup}: the outcome of the last backups, the {@link NamedFiles}, the lock, and temporary
+ * {@code DATA-DIR/member/backup}: the outcome of the last backups, the {@link NamedFiles}, the locks, and temporary
  * files. It is deleted with the member, so a new or restored one takes a backup at once.
  */
 public final class BackupState {
   /** In the data directory itself, where it survives a repair or restore. */
   public static final String IDENTITY = "backup-identity.json";
 
-  private static final String DISK = "disk.json";
+  /** Earlier releases remember only one directory. */
+  private static final String ONLY_DISK = "disk.json";
+  private static final String ATTEMPT = "attempt.json";
+  private static final String REHEARSAL = "rehearsal.json";
   private static final String INCOMPLETE = "incomplete.json";
   private static final Duration LOCK_RETRY = Duration.ofMillis(200);
 
@@ -56,6 +61,13 @@ public final class BackupState {
    */
   record Incomplete(Good backup, boolean distributed) {}
 
+  /** A rehearsal that has succeeded. */
+  public record Rehearsed(String time, String file) {
+    public Rehearsed {
+      var _ = Instant.parse(time);
+    }
+  }
+
   public BackupState(Path dataDirectory) {
     this.member = dataDirectory.resolve("member");
     this.directory = member.resolve("backup");
@@ -63,6 +75,15 @@ public final class BackupState {
 
   public Optional<Good> lastGood() {
     return read("last-good.json", Good.class);
+  }
+
+  /** The last backup that is good or incomplete. */
+  public Optional<Good> latest() {
+    return incomplete().map(Incomplete::backup).or(this::lastGood);
+  }
+
+  Optional<Rehearsed> rehearsed() {
+    return read(REHEARSAL, Rehearsed.class);
   }
 
   public Optional<Failure> failure() {
@@ -80,7 +101,23 @@ public final class BackupState {
 
   /** Tells this server from all others, also from one that was restored elsewhere. For the holder of the lock. */
   String identity() throws IOException {
-    var file = member.resolveSibling(IDENTITY);
+    return randomId(member.resolveSibling(IDENTITY));
+  }
+
+  /**
+   * Marks snapshots until every chosen volume has a new one, so that those of killed backups can be found. It does not
+   * survive a restore, after which the catalog lacks snapshots that later backups need.
+   */
+  String attempt() throws IOException {
+    createDirectory();
+    return randomId(directory.resolve(ATTEMPT));
+  }
+
+  void endAttempt() throws IOException {
+    Files.deleteIfExists(directory.resolve(ATTEMPT));
+  }
+
+  private String randomId(Path file) throws IOException {
     var known = read(file, String.class);
     if (known.isPresent()) {
       return known.get();
@@ -115,17 +152,33 @@ public final class BackupState {
     write("failure.json", failure);
   }
 
+  public void record(Rehearsed rehearsed) throws IOException {
+    createDirectory();
+    write(REHEARSAL, rehearsed);
+  }
+
   void record(BackupDisk disk) throws IOException {
-    write(DISK, disk);
+    write(diskFile(disk.directory()), disk);
+    if (read(ONLY_DISK, BackupDisk.class).filter(old -> old.directory().equals(disk.directory())).isPresent()) {
+      Files.delete(directory.resolve(ONLY_DISK));
+    }
+  }
+
+  private static String diskFile(String target) {
+    return "disk-" + Sha256.hex(target).substring(0, 8) + ".json";
   }
 
   /** Throws a UserError if the last backup in that directory is gone together with its file system. */
   void requireDisk(Path target) throws IOException {
-    var disk = read(DISK, BackupDisk.class);
-    if (disk.isPresent() && disk.get().isMissingFor(target)
-        && lastGood().filter(good -> Files.exists(Path.of(good.file()))).isEmpty()) {
-      throw new UserError("the disk of the backup directory " + target + " is not mounted at " + disk.get().mountPoint()
-          + ": mount it, or delete " + directory.resolve(DISK) + " to save backups without it");
+    boolean hasLast = lastGood().map(good -> Path.of(good.file()))
+        .filter(file -> target.equals(file.getParent()) && Files.exists(file)).isPresent();
+    for (var name : List.of(diskFile(target.toString()), ONLY_DISK)) {
+      var disk = read(name, BackupDisk.class);
+      if (!hasLast && disk.isPresent() && disk.get().isMissingFor(target)) {
+        throw new UserError("the disk of the backup directory " + target + " is not mounted at "
+            + disk.get().mountPoint() + ": mount it, or delete " + directory.resolve(name)
+            + " to save backups without it");
+      }
     }
   }
 
@@ -133,22 +186,27 @@ public final class BackupState {
     Files.deleteIfExists(directory.resolve("failure.json"));
   }
 
-  /** Waits for another backup of this server. The lock ends with its process. */
-  Closeable lock(Duration limit) throws IOException, InterruptedException {
+  private void createDirectory() throws IOException {
     if (!Files.isDirectory(directory)) {
       giveToServer(Files.createDirectories(directory));
     }
-    var file = directory.resolve("lock");
+  }
+
+  /** Empty if another backup of this server holds it for all that time. The lock ends with its process. */
+  Optional<Closeable> lock(String name, Duration limit) throws IOException, InterruptedException {
+    createDirectory();
+    var file = directory.resolve(name);
     var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       giveToServer(file);
       for (long retries = limit.dividedBy(LOCK_RETRY); !tryLock(channel); retries--) {
         if (retries <= 0) {
-          throw new UserError("another backup of this server is still running: try again when it has finished");
+          channel.close();
+          return Optional.empty();
         }
         Thread.sleep(LOCK_RETRY);
       }
-      return channel;
+      return Optional.of(channel);
     } catch (IOException | InterruptedException | RuntimeException failed) {
       channel.close();
       throw failed;

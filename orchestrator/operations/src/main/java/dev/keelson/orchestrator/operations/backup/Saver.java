@@ -1,54 +1,47 @@
 package dev.keelson.orchestrator.operations.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.api.etcd.backup.StoreState;
 import dev.keelson.base.Causes;
-import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
 import dev.keelson.orchestrator.operations.backup.BackupState.Good;
 import dev.keelson.orchestrator.operations.backup.BackupState.Incomplete;
+import dev.keelson.orchestrator.operations.backup.SavePlan.Step;
 import dev.keelson.orchestrator.operations.backup.destination.BackupNames;
 import dev.keelson.orchestrator.operations.backup.destination.BackupTarget;
+import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.destination.Retention;
-import dev.keelson.orchestrator.operations.backup.file.BackupFile;
-import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
-import dev.keelson.orchestrator.operations.backup.file.BackupWriter;
-import dev.keelson.orchestrator.operations.backup.file.Contents;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
-import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups.Pruned;
 import dev.keelson.orchestrator.operations.shared.Records;
-import dev.keelson.orchestrator.types.core.v1.Namespace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Takes backups of one server. The caller holds {@link #lock}. Bad input is a {@link UserError}. One thread. */
+/**
+ * Takes backups of one server, by carrying out the steps of a {@link SavePlan}. The caller holds {@link #lock}. Bad
+ * input is a {@link UserError}. One thread.
+ */
 public final class Saver {
-  private static final String KUBE_SYSTEM = "/registry/namespaces/kube-system";
-  private static final String INCOMPLETE = "incomplete";
+  /** For how long the store's backup waits for volumes. */
+  static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  private final ServerFiles files;
-  private final Source source;
-  private final DiskSpace space;
-  private final InstantSource clock;
-  private final Consumer<String> progress;
-  private final BackupState state;
+  private final StoreWriter writer;
   private final Optional<VolumeBackups> volumes;
+  private final Duration patience;
+  private final BackupState state;
+  private final BackupLocks locks;
 
   /** Opens the state of the server's member. */
   @FunctionalInterface
@@ -59,82 +52,125 @@ public final class Saver {
   /** A backup that was read back; its location is a path or URL. */
   public record Saved(Manifest manifest, String location, long bytes) {}
 
-  /** Keeps a draft that was read back, and returns its location. */
-  @FunctionalInterface
-  private interface Keeper {
-    String keep(Draft draft, String standardName) throws IOException;
-  }
+  /**
+   * What is asked for.
+   *
+   * @param asConfigured false if the targets are not the server's own, so that the outcome is not its problem
+   * @param interval of the schedule; zero for a command
+   */
+  private record Order(BackupFlags targets, boolean asConfigured, Duration interval) {}
 
   /** Skips volumes. If some are chosen, its backups therefore do not count as good. */
   public Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress) {
-    this(files, source, space, clock, progress, Optional.empty());
+    this(new StoreWriter(files, source, space, clock, progress), Optional.empty(), PATIENCE);
   }
 
-  private Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress,
-      Optional<VolumeBackups> volumes) {
+  private Saver(StoreWriter writer, Optional<VolumeBackups> volumes, Duration patience) {
+    this.writer = writer;
     this.volumes = volumes;
-    this.files = files;
-    this.source = source;
-    this.space = space;
-    this.clock = clock;
-    this.progress = progress;
-    this.state = new BackupState(files.dataDirectory());
+    this.patience = patience;
+    this.state = new BackupState(writer.files().dataDirectory());
+    this.locks = new BackupLocks(state);
   }
 
-  /** A saver that backs up the chosen volumes. It does so first, so that the store has their catalog. */
+  /** A saver that backs up the chosen volumes. */
   public Saver with(VolumeBackups backups) {
-    return new Saver(files, source, space, clock, progress, Optional.of(backups));
+    return with(backups, PATIENCE);
+  }
+
+  Saver with(VolumeBackups backups, Duration wait) {
+    return new Saver(writer, Optional.of(backups), wait);
   }
 
   /** Waits up to {@code limit} for another backup of this server. */
   public Closeable lock(Duration limit) throws IOException, InterruptedException {
-    return state.lock(limit);
+    return locks.take(volumes.isPresent(), limit).orElseThrow(BackupLocks::busy);
+  }
+
+  /** Empty if another backup takes longer than the store may wait. */
+  Optional<Closeable> tryLock() throws IOException, InterruptedException {
+    return locks.take(volumes.isPresent(), patience);
   }
 
   /**
    * Saves a backup in the directory, uploads it, deletes old ones, and records the outcome.
    *
-   * @param recordsFailure false if the targets are not the server's own, so that a failure is not its problem
+   * @param asConfigured false if the targets are not the server's own, so that a failure is not its problem
    */
-  public Saved save(BackupFlags targets, String reason, boolean recordsFailure)
-      throws IOException, InterruptedException {
-    return save(targets, reason, recordsFailure, Duration.ZERO);
+  public Saved save(BackupFlags targets, String reason, boolean asConfigured) throws InterruptedException {
+    return save(targets, reason, asConfigured, Duration.ZERO);
   }
 
-  /** @param reuse how old the results of failed attempts may be for this one to keep them */
-  Saved save(BackupFlags targets, String reason, boolean recordsFailure, Duration reuse)
-      throws IOException, InterruptedException {
-    Good backup;
+  /** @param interval of the schedule */
+  Saved save(BackupFlags targets, String reason, boolean asConfigured, Duration interval) throws InterruptedException {
+    var plan = plan(targets, reason, interval);
+    return run(plan, plan.first(writer.clock().instant()), new Order(targets, asConfigured, interval));
+  }
+
+  /** Repeats the upload of the last good backup, and the deletion of old ones. */
+  void distribute(BackupFlags targets, Good backup, Duration interval) throws InterruptedException {
+    var _ = run(plan(targets, backup.manifest().reason(), interval),
+        new SavePlan.Distribute(backup, new SavePlan.Complete()), new Order(targets, true, interval));
+  }
+
+  private SavePlan plan(BackupFlags targets, String reason, Duration interval) {
+    var chosen = volumes.isPresent() ? SavePlan.Volumes.INCLUDED : SavePlan.Volumes.SKIPPED;
+    return new SavePlan(targets.volumes().isEmpty() ? SavePlan.Volumes.NONE_CHOSEN : chosen, reason, interval,
+        state.lastGood(), state.failure().isPresent());
+  }
+
+  private Saved run(SavePlan plan, Step first, Order order) throws InterruptedException {
+    for (var step = first; ; ) {
+      try {
+        switch (step) {
+          case SavePlan.CopyVolumes(var since) -> step = plan.afterVolumes(copyVolumes(order, since),
+              reusableIncomplete(order.targets()), writer.clock().instant());
+          case SavePlan.SaveStore(var reason, var coverage) ->
+              step = new SavePlan.Distribute(record(saveStore(order.targets(), reason), coverage), coverage);
+          case SavePlan.Distribute due -> step = SavePlan.afterDistribution(due, distribute(order, due));
+          case SavePlan.Succeed(var backup, var endsFailure) -> {
+            if (endsFailure && order.asConfigured()) {
+              state.clearFailure();
+            }
+            return new Saved(backup.manifest(), backup.file(), backup.bytes());
+          }
+          case SavePlan.Fail(var message, var _) -> throw new UserError(message);
+        }
+      } catch (IOException | RuntimeException failed) {
+        throw failure(failed, order, step instanceof SavePlan.Fail fail && fail.saved());
+      }
+    }
+  }
+
+  private UserError failure(Exception failed, Order order, boolean saved) {
+    var error = new UserError(Causes.of(failed), failed);
     try {
-      var _ = files.requireSecret();
-      state.requireDisk(targets.directory().directory());
-      var lacking = copyVolumes(targets, reuse);
-      if (lacking.isPresent()) {
-        throw saveIncomplete(targets, lacking.get(), recordsFailure, reuse);
+      // A server that is stopped interrupts its backup, and takes it after its next start.
+      if (order.asConfigured() && !Thread.currentThread().isInterrupted()) {
+        state.record(new Failure(writer.clock().instant().toString(), Causes.of(failed), saved));
       }
-      backup = saveStore(targets, reason, recordsFailure);
-      if (!skipsVolumes(targets)) {
-        state.record(backup);
-      }
-    } catch (IOException | RuntimeException failed) {
-      throw recordsFailure ? recorded(failed, false) : worded(failed, "");
+    } catch (IOException unwritable) {
+      error.addSuppressed(unwritable);
     }
-    distribute(targets, backup.manifest(), recordsFailure);
-    return new Saved(backup.manifest(), backup.file(), backup.bytes());
+    return error;
   }
 
-  private boolean skipsVolumes(BackupFlags targets) {
-    return volumes.isEmpty() && targets.volumes().isPresent();
+  private Optional<String> copyVolumes(Order order, Moment since) throws IOException, InterruptedException {
+    var targets = order.targets();
+    var _ = writer.files().requireSecret();
+    state.requireDisk(targets.directory().directory());
+    return copy(targets, owner(targets), since, order.interval(), () -> saveInterim(targets));
   }
 
-  private Optional<String> copyVolumes(BackupFlags targets, Duration reuse) throws IOException, InterruptedException {
-    var settings = targets.volumes();
-    if (volumes.isEmpty() || settings.isEmpty()) {
-      return Optional.empty();
+  private Optional<String> copy(BackupFlags targets, String owner, Moment since, Duration interval,
+      Meanwhile.Task interim) throws IOException, InterruptedException {
+    var round = new VolumeBackups.Round(owner, state.attempt(), since);
+    var lacking = Meanwhile.beforeBackup(locks, patience, interval, interim)
+        .await(() -> volumes.orElseThrow().copy(targets.volumes().orElseThrow(), round));
+    if (lacking.isEmpty()) {
+      state.endAttempt();
     }
-    var oldest = clock.instant().minus(state.failure().isPresent() ? reuse : Duration.ZERO);
-    var since = state.lastGood().map(good -> good.manifest().taken()).filter(oldest::isBefore).orElse(oldest);
-    return volumes.get().copy(settings.get(), owner(targets), since);
+    return lacking;
   }
 
   /** Neither a backup to other targets nor a cluster that was restored for a drill may delete the schedule's copies. */
@@ -143,84 +179,92 @@ public final class Saver {
         targets.s3Folder().map(S3Url::toString).orElse("")))).toString();
   }
 
-  private Good saveStore(BackupFlags targets, String reason, boolean recordsDisk)
-      throws IOException, InterruptedException {
-    var secret = files.requireSecret();
-    var contents = files.contents();
-    var fingerprint = fingerprint(targets, secret, contents);
+  private Optional<Incomplete> reusableIncomplete(BackupFlags targets) {
+    return state.incomplete().filter(last -> Files.exists(Path.of(last.backup().file()))
+        && fingerprint(targets).equals(Optional.of(last.backup().fingerprint())));
+  }
+
+  Optional<String> fingerprint(BackupFlags targets) {
+    return writer.fingerprint(targets);
+  }
+
+  private Good saveStore(BackupFlags targets, String reason) throws IOException, InterruptedException {
+    var secret = writer.files().requireSecret();
+    var contents = writer.files().contents();
+    var fingerprint = writer.fingerprint(targets, secret, contents);
     var directory = targets.directory().directory();
     state.requireDisk(directory);
-    var saved = write(directory, secret, contents, reason, (draft, name) -> draft.keepAs(name).toString());
-    if (recordsDisk) {
-      state.record(BackupDisk.of(directory));
-    }
+    var saved = writer.write(directory, secret, contents, reason, (draft, name) -> draft.keepAs(name).toString());
+    state.record(BackupDisk.of(directory));
     return new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint);
   }
 
-  /** A node that is down must not stop the store's backups. But one for each retry would push the older ones out. */
-  private UserError saveIncomplete(BackupFlags targets, String lacking, boolean recordsDisk, Duration reuse)
-      throws IOException, InterruptedException {
-    var earlier = state.incomplete().filter(last -> Files.exists(Path.of(last.backup().file()))
-        && Duration.between(last.backup().manifest().taken(), clock.instant()).abs().compareTo(reuse) < 0
-        && fingerprint(targets).equals(Optional.of(last.backup().fingerprint())));
-    var backup = earlier.isPresent() ? earlier.get().backup() : saveStore(targets, INCOMPLETE, recordsDisk);
-    if (earlier.filter(Incomplete::distributed).isEmpty()) {
-      state.record(new Incomplete(backup, false));
-      try {
-        uploadAndPrune(targets, backup.manifest());
-      } catch (IOException | UserError failed) {
-        return incomplete(backup.file(), lacking + " (its upload or the deletion of old backups failed too"
-            + (lacking.contains(Causes.of(failed)) ? "" : ": " + Causes.of(failed)) + ")");
-      }
-      state.record(new Incomplete(backup, true));
+  private Good record(Good backup, SavePlan.Coverage coverage) throws IOException {
+    switch (coverage) {
+      case SavePlan.Complete _ -> state.record(backup);
+      case SavePlan.Lacking _ -> state.record(new Incomplete(backup, false));
+      case SavePlan.StoreOnly _ -> { }
     }
-    return incomplete(backup.file(), lacking);
+    return backup;
   }
 
-  private static UserError incomplete(String location, String lacking) {
-    return new UserError("the backup " + location + " is incomplete, because it lacks the data of " + lacking);
+  /** Saves and uploads the store while volumes take long. The caller does not hold the store's lock. */
+  void saveInterim(BackupFlags targets) throws InterruptedException {
+    try (Closeable _ = locks::leaveStore) {
+      locks.enterStore();
+      var backup = saveStore(targets, Retention.INTERIM);
+      writer.progress().accept("The volumes take long, so the store was saved meanwhile in " + backup.file());
+      var _ = uploadAndPrune(targets, backup.manifest());
+    } catch (IOException | UserError failed) {
+      writer.progress().accept("Failed to save the store while the volumes take long: " + Causes.of(failed));
+    }
   }
 
-  /** Deletes old backups and uploads one that is in the directory. Can be repeated. */
-  void distribute(BackupFlags targets, Manifest manifest, boolean recordsFailure) throws InterruptedException {
+  private SavePlan.Distribution distribute(Order order, SavePlan.Distribute step) throws InterruptedException {
+    var manifest = step.backup().manifest();
     try {
-      uploadAndPrune(targets, manifest);
-      if (!skipsVolumes(targets)) {
-        state.clearFailure();
+      var loss = pruneVolumes(order, manifest, uploadAndPrune(order.targets(), manifest)).loss();
+      if (step.coverage() instanceof SavePlan.Lacking) {
+        state.record(new Incomplete(step.backup(), true));
       }
+      return loss.<SavePlan.Distribution>map(SavePlan.FoundLoss::new).orElse(new SavePlan.Distributed());
     } catch (IOException | RuntimeException failed) {
-      var error = worded(failed, " (the backup is in " + targets.directory().location(BackupNames.of(manifest)) + ")");
-      throw recordsFailure ? recorded(error, !skipsVolumes(targets)) : error;
+      return new SavePlan.NotDistributed(Causes.of(failed));
     }
   }
 
-  private void uploadAndPrune(BackupFlags targets, Manifest manifest) throws IOException, InterruptedException {
+  /** Returns the backups that it has deleted. */
+  private List<Moment> uploadAndPrune(BackupFlags targets, Manifest manifest) throws IOException {
     var name = BackupNames.of(manifest);
     var directory = targets.directory();
-    prune(directory, manifest, targets.keep(), Optional.of(name));
+    var deleted = new ArrayList<>(prune(directory, manifest, targets.keep(), Optional.of(name)));
     var bucket = targets.bucket(directory.directory());
     if (bucket.isPresent()) {
       bucket.get().upload(directory.directory().resolve(name), name);
-      progress.accept("Uploaded and read back " + bucket.get().location(name));
-      prune(bucket.get(), manifest, targets.keep(), Optional.of(name));
+      writer.progress().accept("Uploaded and read back " + bucket.get().location(name));
+      deleted.addAll(prune(bucket.get(), manifest, targets.keep(), Optional.of(name)));
     }
-    pruneVolumes(targets, bucket, manifest);
+    return deleted;
   }
 
-  private int pruneVolumes(BackupFlags targets, Optional<? extends BackupTarget> bucket, Manifest own)
+  private Pruned pruneVolumes(Order order, Manifest own, List<Moment> expired)
       throws IOException, InterruptedException {
+    var targets = order.targets();
     var settings = targets.volumes();
     if (volumes.isEmpty() || settings.isEmpty()) {
-      return 0;
+      return Pruned.NOTHING;
     }
-    var retained = new ArrayList<>(new Retention(targets.directory(), own).times());
+    var retained = new ArrayList<>(new Retention(targets.directory(), own).moments());
     if (retained.isEmpty()) { // the disk may not be mounted
-      return 0;
+      return Pruned.NOTHING;
     }
+    var bucket = targets.bucket(targets.directory().directory());
     if (bucket.isPresent()) {
-      retained.addAll(new Retention(bucket.get(), own).times());
+      retained.addAll(new Retention(bucket.get(), own).moments());
     }
-    return volumes.get().prune(settings.get(), owner(targets), retained);
+    var series = new VolumeBackups.Series(owner(targets), retained, expired, order.interval());
+    return Meanwhile.afterBackup(locks, order.interval(), () -> saveInterim(targets))
+        .await(() -> volumes.get().prune(settings.get(), series));
   }
 
   /** Saves a backup that retention leaves alone. {@code location} is a file, a directory or an {@code s3://} URL. */
@@ -232,7 +276,7 @@ public final class Saver {
         throw exists(location);
       }
       return writeNamed(state.scratch().resolveSibling(""), targets, (draft, standard) -> {
-        var name = url.name().isEmpty() ? kept(standard) : url.name();
+        var name = url.name().isEmpty() ? StoreWriter.kept(standard) : url.name();
         bucket.upload(draft.file(), name);
         return bucket.location(name);
       });
@@ -242,120 +286,51 @@ public final class Saver {
     if (!isDirectory && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       throw exists(location);
     }
-    return writeNamed(isDirectory ? path : path.resolveSibling(""), targets,
-        (draft, standard) -> draft.keepAs(isDirectory ? kept(standard) : path.getFileName().toString()).toString());
+    return writeNamed(isDirectory ? path : path.resolveSibling(""), targets, (draft, standard) ->
+        draft.keepAs(isDirectory ? StoreWriter.kept(standard) : path.getFileName().toString()).toString());
   }
 
-  private Saved writeNamed(Path directory, BackupFlags targets, Keeper keeper)
+  private Saved writeNamed(Path directory, BackupFlags targets, StoreWriter.Keeper keeper)
       throws IOException, InterruptedException {
-    var secret = files.requireSecret();
-    var settings = targets.volumes();
-    var lacking = volumes.isEmpty() || settings.isEmpty() ? Optional.<String>empty()
-        : volumes.get().copy(settings.get(), VolumeBackups.PINNED, Instant.MAX);
-    var saved = write(directory, secret, files.contents(), lacking.isEmpty() ? "manual" : INCOMPLETE, keeper);
+    var secret = writer.files().requireSecret();
+    // The schedule, if there is one, saves the store meanwhile.
+    var lacking = volumes.isEmpty() || targets.volumes().isEmpty() ? Optional.<String>empty()
+        : copy(targets, VolumeBackups.PINNED, Moment.END, Duration.ZERO, () -> { });
+    var saved = writer.write(directory, secret, writer.files().contents(),
+        lacking.isEmpty() ? "manual" : SavePlan.INCOMPLETE, keeper);
     if (lacking.isPresent()) {
-      throw incomplete(saved.location(), lacking.get());
+      throw new UserError(SavePlan.incomplete(saved.location(), lacking.get()));
     }
     return saved;
   }
 
   /** Deletes old backups in the targets; returns how many. */
   public int prune(BackupFlags targets, Path scratch) throws IOException, InterruptedException {
-    var own = state.incomplete().map(Incomplete::backup).or(state::lastGood).map(Good::manifest);
+    var own = state.latest().map(Good::manifest);
     if (own.isEmpty()) {
       return 0;
     }
-    int deleted = prune(targets.directory(), own.get(), targets.keep(), Optional.empty());
+    var deleted = new ArrayList<>(prune(targets.directory(), own.get(), targets.keep(), Optional.empty()));
     var bucket = targets.bucket(scratch);
-    deleted += bucket.isEmpty() ? 0 : prune(bucket.get(), own.get(), targets.keep(), Optional.empty());
-    return deleted + pruneVolumes(targets, bucket, own.get());
+    if (bucket.isPresent()) {
+      deleted.addAll(prune(bucket.get(), own.get(), targets.keep(), Optional.empty()));
+    }
+    var pruned = pruneVolumes(new Order(targets, false, Duration.ZERO), own.get(), deleted);
+    if (pruned.loss().isPresent()) {
+      throw new UserError(pruned.loss().get() + " (take another backup)");
+    }
+    return deleted.size() + pruned.deleted();
   }
 
-  private int prune(BackupTarget target, Manifest own, int keep, Optional<String> verified) throws IOException {
+  private List<Moment> prune(BackupTarget target, Manifest own, int keep, Optional<String> verified)
+      throws IOException {
     var deleted = new Retention(target, own)
         .prune(keep, verified, state.lastGood().map(good -> BackupNames.of(good.manifest())));
-    deleted.forEach(location -> progress.accept("Deleted " + location));
-    return deleted.size();
-  }
-
-  /** Changes when the last backup could no longer stand in for a new one; empty if that cannot be told. */
-  Optional<String> fingerprint(BackupFlags targets) {
-    try {
-      return Optional.of(fingerprint(targets, files.requireSecret(), files.contents()));
-    } catch (IOException | UserError unreadable) {
-      return Optional.empty();
-    }
-  }
-
-  private String fingerprint(BackupFlags targets, BackupSecret secret, Contents contents) throws IOException {
-    var passphrase = files.passphrase();
-    return UUID.nameUUIDFromBytes(Records.encode(List.of(
-        passphrase.isEmpty() ? secret.tokenId() : Files.getLastModifiedTime(passphrase.get()).toString(),
-        new TreeMap<>(contents.keys()), targets.directory().location(""),
-        targets.s3Folder().map(S3Url::toString).orElse("")
-            + targets.volumes().map(VolumeSettings::fingerprint).orElse("")))).toString();
-  }
-
-  /** The keys were read before the store is: a later change of them is in the store, and is applied at the start. */
-  private Saved write(Path directory, BackupSecret secret, Contents contents, String reason, Keeper keeper)
-      throws IOException, InterruptedException {
-    try (var store = source.open()) {
-      var manifest = manifest(store, reason, secret, directory);
-      SecretKeys.require(contents, store, files.certDir());
-      try (var draft = Draft.create(directory, BackupNames.prefix(manifest), space, progress)) {
-        BackupWriter.write(draft, manifest, secret, contents, store::writeTo);
-        try (var written = BackupFile.open(draft.file())) {
-          written.unlock(secret).verify();
-        } catch (UserError damaged) {
-          throw new UserError("the backup that was written to " + directory + " reads back differently: check that"
-              + " disk, or choose another directory", damaged);
-        }
-        long bytes = Files.size(draft.file());
-        return new Saved(manifest, keeper.keep(draft, BackupNames.of(manifest)), bytes);
-      }
-    }
-  }
-
-  private Manifest manifest(StoreState store, String reason, BackupSecret secret, Path directory) {
-    var server = store.memberName().orElseThrow(() -> new UserError("the server in " + files.dataDirectory()
-        + " does not have the data of its cluster yet: wait until it is ready"));
-    var storeId = Long.toHexString(store.clusterId());
-    // Unlike the store's id, this differs between clusters at the same address, and survives a restore.
-    var cluster = store.value(KUBE_SYSTEM).flatMap(value -> Records.decode(value, JsonNode.class))
-        .map(namespace -> Namespace.of(namespace).uid()).filter(uid -> !uid.isEmpty()).orElse(storeId);
-    for (Instant time = clock.instant().truncatedTo(ChronoUnit.SECONDS); ; time = time.plusSeconds(1)) {
-      var manifest = new Manifest(
-          cluster, storeId, time.toString(), store.revision(), Product.version(), server, reason, secret.tokenId());
-      var name = BackupNames.of(manifest);
-      if (!Files.exists(directory.resolve(name)) && !Files.exists(directory.resolve(kept(name)))) {
-        return manifest;
-      }
-    }
-  }
-
-  /** A name that retention does not take for its own. */
-  private static String kept(String standardName) {
-    return standardName.replace(BackupNames.SUFFIX, "-manual" + BackupNames.SUFFIX);
+    deleted.forEach(backup -> writer.progress().accept("Deleted " + target.location(BackupNames.of(backup))));
+    return deleted.stream().map(Moment::of).toList();
   }
 
   private static UserError exists(String location) {
     return new UserError(location + " already exists: choose another name, or delete it first");
-  }
-
-  private static UserError worded(Exception failed, String addition) {
-    return new UserError(Causes.of(failed) + addition, failed);
-  }
-
-  private UserError recorded(Exception failed, boolean saved) {
-    var error = worded(failed, "");
-    try {
-      // A server that is stopped interrupts its backup, and takes it after its next start.
-      if (!Thread.currentThread().isInterrupted()) {
-        state.record(new Failure(clock.instant().toString(), Causes.of(failed), saved));
-      }
-    } catch (IOException unwritable) {
-      error.addSuppressed(unwritable);
-    }
-    return error;
   }
 }

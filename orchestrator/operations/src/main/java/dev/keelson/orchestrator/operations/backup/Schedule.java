@@ -34,8 +34,9 @@ final class Schedule {
   private final InstantSource clock;
   private final Consumer<String> failures;
   private Optional<Failure> reported = Optional.empty();
+  private Optional<Instant> interim = Optional.empty();
   private volatile @Nullable Instant dueSince;
-  /** A failure that is not on disk, because that is full or the lock was not free. */
+  /** A failure that is not on disk, because that is full. */
   private volatile @Nullable Failure unrecorded;
 
   /** {@code failures} gets the message of each failed attempt, also of {@code keelson backup save}. */
@@ -55,6 +56,10 @@ final class Schedule {
 
   Optional<Good> lastGood() {
     return state.lastGood();
+  }
+
+  Optional<BackupState.Rehearsed> rehearsed() {
+    return state.rehearsed();
   }
 
   Optional<Failure> failure() {
@@ -85,17 +90,16 @@ final class Schedule {
   private void attempt() throws InterruptedException {
     var before = state.failure();
     unrecorded = null;
-    try (var _ = saver.lock(GRACE)) {
-      // The command that held the lock may have saved one.
-      var failure = state.failure();
-      var reason = reason().or(() -> failure.filter(last -> !last.saved()).map(_ -> "scheduled"));
-      if (reason.isPresent()) {
-        LOG.info("Saved the backup {}", saver.save(targets, reason.get(), true, interval).location());
-      } else if (failure.isPresent()) {
-        // A new backup for each failed upload would push the older ones out of the directory.
-        saver.distribute(targets, lastGood().orElseThrow().manifest(), true);
+    try {
+      var lock = saver.tryLock();
+      if (lock.isPresent()) {
+        try (var _ = lock.get()) {
+          saveOrDistribute();
+        }
+      } else if (interim.filter(time -> !hasPassed(interval, time)).isEmpty()) { // a command waits for volumes
+        interim = Optional.of(clock.instant());
+        saver.saveInterim(targets);
       }
-      dueSince = null;
     } catch (IOException | UserError failed) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -104,6 +108,19 @@ final class Schedule {
         unrecorded = new Failure(clock.instant().toString(), Causes.of(failed), false);
       }
     }
+  }
+
+  private void saveOrDistribute() throws InterruptedException {
+    // The command that held the lock may have saved one.
+    var failure = state.failure();
+    var reason = reason().or(() -> failure.filter(last -> !last.saved()).map(_ -> "scheduled"));
+    if (reason.isPresent()) {
+      LOG.info("Saved the backup {}", saver.save(targets, reason.get(), true, interval).location());
+    } else if (failure.isPresent()) {
+      // A new backup for each failed upload would push the older ones out of the directory.
+      saver.distribute(targets, lastGood().orElseThrow(), interval);
+    }
+    dueSince = null;
   }
 
   /** Why a backup is due; empty if none is. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 
 /** The flags of {@code keelson server} for backups. */
 public final class ScheduleFlags {
-  private static final Duration USUAL_INTERVAL = Duration.ofHours(6);
+  static final Duration USUAL_INTERVAL = Duration.ofHours(6);
 
   @Option(names = "--backup-interval", paramLabel = "TIME", defaultValue = "${env:KEELSON_BACKUP_INTERVAL}",
       converter = Period.class,

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.storage.Stored;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -23,20 +24,34 @@ final class SecretKeys {
 
   /** Throws a {@link UserError} if a key is missing. {@code contents} were read before {@code store} was opened. */
   static void require(Contents contents, StoreState store, Path certDir) throws IOException {
-    var texts = new ArrayList<>(contents.named().values());
-    texts.add(contents.keys().getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
+    var texts = texts(contents);
     var now = SharedKeyFiles.read(certDir);
     if (!Objects.equals(now.get(SharedKeyFiles.GENERATION), contents.keys().get(SharedKeyFiles.GENERATION))) {
       // A key that a rotation has added since is in the store before the first Secret that it encrypts.
       texts.add(now.getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
     }
-    var search = new KeySearch(texts.stream().flatMap(SecretKeys::config).toList());
-    store.forEach(SECRETS, AFTER_SECRETS, (key, value) -> search.add(new Stored(key, value, 0)));
-    search.missing().ifPresent(key -> {
+    search(texts, store).missing().ifPresent(key -> {
       throw new UserError("Secrets are encrypted with the " + key + ", which this server's files lack, so a backup"
           + " could not be restored: copy " + certDir.resolve(SharedKeyFiles.ENCRYPTION) + ", or the file in"
           + " --encryption-provider-config, from another server or an earlier backup");
     });
+  }
+
+  /** The keys that a backup has, after a look at each of its Secrets. */
+  static KeySearch search(Contents contents, StoreState store) {
+    return search(texts(contents), store);
+  }
+
+  private static KeySearch search(List<String> texts, StoreState store) {
+    var search = new KeySearch(texts.stream().flatMap(SecretKeys::config).toList());
+    store.forEach(SECRETS, AFTER_SECRETS, (key, value) -> search.add(new Stored(key, value, 0)));
+    return search;
+  }
+
+  private static List<String> texts(Contents contents) {
+    var texts = new ArrayList<>(contents.named().values());
+    texts.add(contents.keys().getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
+    return texts;
   }
 
   /** Empty for the other files that flags name, and for a damaged one. */

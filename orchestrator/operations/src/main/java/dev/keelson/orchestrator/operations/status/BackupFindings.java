@@ -8,11 +8,14 @@ import java.util.Optional;
 
 /** The age of the last good backup, and the servers whose backups fail or are overdue. */
 final class BackupFindings implements Topic {
+  private static final String REHEARSED = "rehearsalAgeSeconds";
+
   @Override
   public void check(Report report, ServerView view) {
     for (var member : view.members()) {
       if (member.report().path("backup") instanceof ObjectNode backup
-          && (backup.path("intervalSeconds").asLong() > 0 || backup.has("time") || backup.has("error"))) {
+          && (backup.path("intervalSeconds").asLong() > 0 || backup.has("time") || backup.has("error")
+              || backup.has(REHEARSED))) {
         report.list("backups").addObject().put("server", member.name()).setAll(backup);
         if (backup.has("error")) {
           report.problem(Health.DEGRADED,
@@ -39,8 +42,11 @@ final class BackupFindings implements Topic {
             + backup.path("server").asText());
     var schedule = backups.stream().map(backup -> backup.path("intervalSeconds").asLong())
         .filter(seconds -> seconds > 0).min(Comparator.naturalOrder()).map(seconds -> "one every " + time(seconds));
+    var rehearsal = backups.stream().filter(backup -> backup.has(REHEARSED))
+        .map(backup -> backup.path(REHEARSED).asLong()).min(Comparator.naturalOrder())
+        .map(seconds -> "; the last rehearsal succeeded " + time(seconds) + " ago");
     return backups.isEmpty() ? Optional.empty()
-        : Optional.of(last.orElse("none yet") + "; " + schedule.orElse("none is scheduled"));
+        : Optional.of(last.orElse("none yet") + "; " + schedule.orElse("none is scheduled") + rehearsal.orElse(""));
   }
 
   static String time(long seconds) {

@@ -22,12 +22,20 @@ public final class VolumeFindings implements Topic {
   public static void add(Report report, List<PersistentVolume> volumes, List<BackupRecord> catalog) {
     var times = new HashMap<String, Instant>();
     catalog.forEach(backups -> newest(backups).ifPresent(time -> times.put(backups.volume(), time)));
+    var problems = new HashMap<String, String>();
+    catalog.forEach(backups -> problems.put(backups.volume(), backups.audit().problem()));
     for (var volume : volumes) {
       var node = PersistentVolumes.localNode(volume);
       if (node.isPresent() && volume.status().phase() == PersistentVolumePhase.BOUND) {
         var claim = volume.spec().claimRef();
         var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())
             .put("node", node.get());
+        var problem = problems.getOrDefault(volume.name(), "");
+        if (!problem.isEmpty()) {
+          entry.put("backupError", problem);
+          report.problem(Health.DEGRADED, "A backup of the claim " + claim.namespace() + "/" + claim.name()
+              + " is lost: " + problem + ".");
+        }
         var time = times.get(volume.name());
         if (time != null) {
           entry.put("lastBackup", time.toString())

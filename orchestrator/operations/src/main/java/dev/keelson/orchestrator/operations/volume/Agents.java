@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.GoDuration;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
@@ -15,6 +16,7 @@ import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,7 +29,7 @@ public record Agents(RestClient client) {
   /** Enough for an agent to restart. Agents cancel a job that is not polled for as long. */
   static final Duration SILENCE_MAX = Duration.ofMinutes(2);
 
-  /** The store's backups wait for those of volumes, so a job on a hanging mount must not last forever. */
+  /** The backups of other volumes wait, so a job on a hanging mount must not last forever. */
   static final Duration STALL_MAX = Duration.ofHours(6);
 
   private static final int TEXT_MAX = 1_000;
@@ -77,9 +79,21 @@ public record Agents(RestClient client) {
     return run(node, job, progress, SystemTime.CLOCK::monotonicNanos);
   }
 
+  /** The same, but gives up after the limit. The agent then cancels the job, because nobody polls it. */
+  public JobState run(String node, Job job, Duration limit, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    return run(node, job, limit, progress, SystemTime.CLOCK::monotonicNanos);
+  }
+
   JobState run(String node, Job job, Consumer<String> progress, LongSupplier nanos)
       throws IOException, InterruptedException {
-    long heard = nanos.getAsLong();
+    return run(node, job, ChronoUnit.FOREVER.getDuration(), progress, nanos);
+  }
+
+  private JobState run(String node, Job job, Duration limit, Consumer<String> progress, LongSupplier nanos)
+      throws IOException, InterruptedException {
+    long began = nanos.getAsLong();
+    long heard = began;
     long advanced = heard;
     var shown = "";
     requireUp(node);
@@ -90,6 +104,10 @@ public record Agents(RestClient client) {
           return state;
         }
         heard = nanos.getAsLong();
+        if (Duration.ofNanos(heard - began).compareTo(limit) > 0) {
+          throw new IOException("node " + node + " has not finished in " + GoDuration.format(limit) + " ("
+              + state.message() + "); raise --backup-volumes-timeout, or leave the claim out");
+        }
         if (!state.message().isEmpty() && !state.message().equals(shown)) {
           shown = state.message();
           advanced = heard;
@@ -130,7 +148,7 @@ public record Agents(RestClient client) {
   }
 
   /** Messages quote file names and the output of hooks, and end up in annotations and on terminals. */
-  private static String printable(String text) {
+  public static String printable(String text) {
     var cut = text.length() <= TEXT_MAX ? text
         : text.substring(0, TEXT_MAX / 2) + "..." + text.substring(text.length() - TEXT_MAX / 2);
     return cut.replaceAll("[\\p{Cc}\\p{Cs}]+", " ");

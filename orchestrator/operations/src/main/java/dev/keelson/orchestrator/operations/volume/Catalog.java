@@ -138,6 +138,10 @@ public record Catalog(ApiClient client) {
     return map;
   }
 
+  public static boolean isRecord(ConfigMap map) {
+    return map.metadata().labels().containsKey(LABEL);
+  }
+
   public static BackupRecord read(ConfigMap map) {
     try {
       return RecordJson.parse(map.data().getOrZero(RECORD), BackupRecord.class);

@@ -30,4 +30,10 @@ final class BackupFindingsTest {
         "{'intervalSeconds': 21600, 'ageSeconds': 28800, 'overdue': true}");
     assertFindings(Health.DEGRADED, Optional.of("none yet; none is scheduled"), "{'error': 'full'}");
   }
+
+  @Test
+  void the_last_rehearsal_is_shown() throws IOException {
+    assertFindings(Health.HEALTHY, Optional.of("none yet; none is scheduled; the last rehearsal succeeded 3 h ago"),
+        "{'rehearsalAgeSeconds': 10800}");
+  }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import java.time.Instant;
@@ -44,5 +45,15 @@ final class VolumeFindingsTest {
           ns/b: backed up 3 h ago
           ns/a: backed up 5 s ago"""), new VolumeFindings().summary(report.document()));
     assertEquals(Health.HEALTHY, report.health());
+  }
+
+  @Test
+  void a_lost_snapshot_is_a_problem_while_its_claim_exists() {
+    var lost = backups("a", "2027-01-01T00:00:00Z").withAudit(new Audit(List.of("s"), "it is missing", "", 0));
+    Map.of("Bound", Health.DEGRADED, "Released", Health.HEALTHY).forEach((phase, health) -> {
+      var report = new Report(Instant.EPOCH);
+      VolumeFindings.add(report, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, phase)), List.of(lost));
+      assertEquals(health, report.health());
+    });
   }
 }

@@ -3,11 +3,13 @@ package dev.keelson.orchestrator.operations.backup.destination;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Deletes the old backups of one server in one target. A file counts as one of them only if its manifest names that
@@ -16,6 +18,9 @@ import java.util.Optional;
  * cluster: from before a restore, or from the original of a copy that was restored for a drill.
  */
 public final class Retention {
+  /** The reason of a backup that is saved while volumes take long. It lasts until the next backup. */
+  public static final String INTERIM = "interim";
+
   /** By revision first, because a clock can be set back. */
   private static final Comparator<Manifest> NEWEST_FIRST =
       Comparator.comparingLong(Manifest::revision).thenComparing(Manifest::taken).reversed();
@@ -29,8 +34,8 @@ public final class Retention {
     this.own = own;
   }
 
-  /** The names of the server's backups, the newest first. */
-  private List<String> names() throws IOException {
+  /** The server's backups, the newest first. */
+  private List<Manifest> backups() throws IOException {
     var manifests = new ArrayList<Manifest>();
     for (var entry : target.list()) {
       if (entry.name().startsWith(BackupNames.prefix(own))) {
@@ -38,15 +43,27 @@ public final class Retention {
             .ifPresent(manifests::add);
       }
     }
-    return manifests.stream().sorted(NEWEST_FIRST).map(BackupNames::of).toList();
+    return manifests.stream().sorted(NEWEST_FIRST).toList();
   }
 
   /**
    * When the cluster's backups with standard names were taken. Those of other servers need the same snapshots of
    * volumes, and so does one that cannot be read at the moment.
    */
-  public List<Instant> times() throws IOException {
-    return target.list().stream().flatMap(entry -> BackupNames.time(entry.name(), own).stream()).toList();
+  public List<Moment> moments() throws IOException {
+    var moments = new ArrayList<Moment>();
+    for (var entry : target.list()) {
+      BackupNames.time(entry.name(), own).ifPresent(time -> moments.add(new Moment(time, revision(entry.name()))));
+    }
+    return moments;
+  }
+
+  private long revision(String name) {
+    try {
+      return manifest(name).map(Manifest::revision).orElse(0L);
+    } catch (IOException unreadable) {
+      return 0;
+    }
   }
 
   /** "etcdutl snapshot restore" can keep the store's id, and sets its revision back. */
@@ -60,22 +77,25 @@ public final class Retention {
    *
    * @param verified the name of one that was just read back, which saves reading another
    * @param complete the name of the newest one that has all chosen volumes, which stays too
-   * @return the locations of those that were deleted
+   * @return those that were deleted
    */
-  public List<String> prune(int keep, Optional<String> verified, Optional<String> complete) throws IOException {
-    var names = names();
-    if (names.size() <= keep) {
-      return List.of();
+  public List<Manifest> prune(int keep, Optional<String> verified, Optional<String> complete) throws IOException {
+    var backups = backups().stream().collect(Collectors.partitioningBy(each -> each.reason().equals(INTERIM)));
+    var regular = backups.getOrDefault(false, List.of());
+    var expired = new ArrayList<>(verified.isPresent() ? backups.getOrDefault(true, List.of()) : List.<Manifest>of());
+    var spared = new HashSet<>(Stream.concat(verified.stream(), complete.stream()).toList());
+    if (regular.size() > keep) {
+      var names = regular.stream().map(BackupNames::of).toList();
+      (verified.filter(names::contains).isPresent() ? verified : firstIntact(names)).ifPresent(good -> {
+        spared.add(good);
+        expired.addAll(regular.subList(keep, regular.size()));
+      });
     }
-    var good = verified.isPresent() && names.contains(verified.get()) ? verified : firstIntact(names);
-    var deleted = new ArrayList<String>();
-    for (var name : names.subList(keep, names.size())) {
-      if (good.isPresent() && !good.get().equals(name) && !complete.equals(Optional.of(name))) {
-        target.delete(name);
-        deleted.add(target.location(name));
-      }
+    expired.removeIf(backup -> spared.contains(BackupNames.of(backup)));
+    for (var backup : expired) {
+      target.delete(BackupNames.of(backup));
     }
-    return deleted;
+    return expired;
   }
 
   private Optional<String> firstIntact(List<String> names) throws IOException {

@@ -66,6 +66,10 @@ public final class BackupFile implements AutoCloseable {
     return name;
   }
 
+  public long bytes() throws IOException {
+    return channel.size();
+  }
+
   public Manifest manifest() {
     return header.header().manifest();
   }

@@ -8,6 +8,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.Checksum;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 
@@ -45,6 +47,47 @@ public final class UnlockedBackup {
   /** Decrypts the whole store, and keeps nothing. */
   public void verify() throws IOException {
     var _ = read(name, body, StoreState::check);
+  }
+
+  /** As {@link #verify}; returns whether the store has an ASCII text, whose first letter must not recur in it. */
+  public boolean verifyAndFind(String text) throws IOException {
+    var search = new TextSearch(text);
+    var _ = read(name, body, dump -> StoreState.check(new CheckedInputStream(dump, search)));
+    return search.getValue() > 0;
+  }
+
+  /** Its value is 1 once the text has passed. */
+  private static final class TextSearch implements Checksum {
+    private final String text;
+    private int matched;
+
+    TextSearch(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public void update(int octet) {
+      if (matched < text.length()) {
+        matched = octet == text.charAt(matched) ? matched + 1 : octet == text.charAt(0) ? 1 : 0;
+      }
+    }
+
+    @Override
+    public void update(byte[] bytes, int offset, int length) {
+      for (int i = offset; i < offset + length; i++) {
+        update(bytes[i]);
+      }
+    }
+
+    @Override
+    public long getValue() {
+      return matched == text.length() ? 1 : 0;
+    }
+
+    @Override
+    public void reset() {
+      matched = 0;
+    }
   }
 
   /**

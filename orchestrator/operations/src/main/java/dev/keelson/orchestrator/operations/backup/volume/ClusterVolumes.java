@@ -1,16 +1,16 @@
 package dev.keelson.orchestrator.operations.backup.volume;
 
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,9 +23,9 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @Override
-  public Optional<String> copy(VolumeSettings settings, String owner, Instant since) throws InterruptedException {
+  public Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException {
     try (var transport = connect()) {
-      return new Copier(new RestClient(transport), settings, owner, clock, progress).run(since);
+      return new Copier(new RestClient(transport), settings, round, clock, progress).run();
     } catch (IOException | Refusal | Unreachable failed) {
       return Optional.of("all volumes: cannot list them (" + Jobs.cause(failed) + "); check the server with \"keelson"
           + " status\"");
@@ -33,12 +33,23 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   }
 
   @Override
-  public int prune(VolumeSettings settings, String owner, List<Instant> retained) throws InterruptedException {
+  public Pruned prune(VolumeSettings settings, Series series) throws InterruptedException {
     try (var transport = connect()) {
-      return new Pruner(new RestClient(transport), settings, owner, progress).run(retained);
+      return new Pruner(new RestClient(transport), settings, series, progress).run();
     } catch (IOException | Refusal | Unreachable failed) {
       progress.accept("Failed to delete old snapshots of volumes; the next backup retries: " + Jobs.cause(failed));
-      return 0;
+      return Pruned.NOTHING;
+    }
+  }
+
+  /** See {@link Verifier#run}. */
+  public void verify(SavedVolumes saved, Verifier.Depth depth, S3Flags s3, Duration timeout)
+      throws InterruptedException {
+    try (var transport = connect()) {
+      new Verifier(new RestClient(transport), s3, timeout, progress).run(saved, depth);
+    } catch (IOException | Refusal | Unreachable failed) {
+      throw new UserError("cannot check the backup's volumes without the cluster (" + Jobs.cause(failed) + "): run this"
+          + " on a server that is up, or check only the store with \"keelson backup verify --no-volumes\"", failed);
     }
   }
 

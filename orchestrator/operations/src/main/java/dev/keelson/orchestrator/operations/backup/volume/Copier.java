@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
@@ -21,29 +22,31 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has the agents back up the chosen volumes, one group at a time, and adds the snapshots to the catalog. */
-record Copier(RestClient client, VolumeSettings settings, String owner, InstantSource clock,
+public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.Round round, InstantSource clock,
     Consumer<String> progress) {
   private static final int NAMES_MAX = 10;
 
   /** See {@link VolumeBackups#copy}. */
-  Optional<String> run(Instant since) throws InterruptedException {
+  public Optional<String> run() throws InterruptedException {
     var chosen = LocalClaim.list(client).stream().filter(each -> settings.includes(each.claim())).toList();
     if (chosen.isEmpty()) {
       progress.accept("No local volume matches --backup-volumes.");
       return Optional.empty();
     }
     var known = new Catalog(client).all().stream()
-        .collect(Collectors.toMap(BackupRecord::volume, BackupRecord::copies, (first, _) -> first));
-    var due = LocalClaim.groups(client, chosen).stream().filter(group -> group.stream().anyMatch(claim ->
-        copies(known, claim).noneMatch(copy -> isReusable(copy, since)))).toList();
+        .collect(Collectors.toMap(BackupRecord::volume, record -> record, (first, _) -> first));
+    var due = inTurns(LocalClaim.groups(client, chosen).stream().filter(group -> !group.stream()
+        .allMatch(claim -> recordOf(claim, known).filter(this::hasReusableCopy).isPresent())).toList());
     Repository repository;
     try {
       repository = due.isEmpty() ? Repository.NONE : settings.s3().repository(settings.base());
@@ -67,44 +70,70 @@ record Copier(RestClient client, VolumeSettings settings, String owner, InstantS
     return causes.stream().findFirst().map(cause -> names(lacking) + ": " + cause);
   }
 
-  private boolean isReusable(Copy copy, Instant since) {
-    var time = Instant.parse(copy.time());
-    return copy.server().equals(owner) && time.isAfter(since) && !time.isAfter(clock.instant());
+  /** The namespaces take turns, so that one with many slow volumes does not keep all others waiting. */
+  private static List<List<LocalClaim>> inTurns(List<List<LocalClaim>> groups) {
+    var counts = new HashMap<String, Integer>();
+    var turns = new TreeMap<Integer, List<List<LocalClaim>>>();
+    for (var group : groups) {
+      int turn = counts.merge(group.getFirst().key().namespace(), 1, Integer::sum);
+      turns.computeIfAbsent(turn, _ -> new ArrayList<>()).add(group);
+    }
+    return turns.values().stream().flatMap(List::stream).toList();
   }
 
-  private Stream<Copy> copies(Map<String, List<Copy>> known, LocalClaim claim) {
-    return known.getOrDefault(claim.volume().name(), List.of()).stream()
-        .filter(copy -> copy.base().equals(settings.base()));
+  private static Optional<BackupRecord> recordOf(LocalClaim claim, Map<String, BackupRecord> known) {
+    return Optional.ofNullable(known.get(claim.volume().name()));
   }
 
-  private void copy(List<LocalClaim> group, Map<String, List<Copy>> known, Repository repository)
+  /** The time only limits the copy's age. That it follows the last good backup does not rest on the clock. */
+  private boolean hasReusableCopy(BackupRecord record) {
+    return copies(record).filter(copy -> copy.server().equals(round.owner())).limit(1).anyMatch(copy -> {
+      var time = Instant.parse(copy.time());
+      return !round.since().includes(copy) && time.isAfter(round.since().time()) && !time.isAfter(clock.instant())
+          && !record.audit().lost().contains(copy.snapshot());
+    });
+  }
+
+  private Stream<Copy> copies(BackupRecord record) {
+    return record.copies().stream().filter(copy -> copy.base().equals(settings.base()));
+  }
+
+  private void copy(List<LocalClaim> group, Map<String, BackupRecord> known, Repository repository)
       throws IOException, InterruptedException {
     var node = group.getFirst().node();
     var catalog = new Catalog(client);
     var items = new ArrayList<Item>();
     for (var claim : group) {
       requireInPlace(claim);
-      var name = claim.volume().name();
-      items.add(new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name),
-          copies(known, claim).filter(copy -> copy.node().equals(node)).limit(1).map(Copy::snapshot).toList()));
+      items.add(item(claim, recordOf(claim, known), catalog.password(claim.volume().name())));
     }
-    var results = new Agents(client).run(node, Jobs.create(Job.Kind.BACKUP, items, repository),
+    var results = new Agents(client).run(node, Jobs.create(Job.Kind.BACKUP, items, repository), settings.timeout(),
         line -> progress.accept(names(group) + ": " + line)).results();
     // As precise as the time of the store's backup, which must not seem to be the earlier one.
     var time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    long revision = catalog.revision();
     for (var claim : group) {
       var snapshot = results.getOrDefault(claim.volume().name(), "");
       if (!snapshot.matches("[0-9a-f]{8,64}")) {
         throw new UserError("node " + node + " reported no snapshot; see the log of its agent");
       }
-      catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()),
-          new Copy(snapshot, time, settings.base(), owner, node, claim.bytes(), owner.equals(VolumeBackups.PINNED)));
+      catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()), new Copy(snapshot, time,
+          settings.base(), round.owner(), node, claim.bytes(), round.owner().equals(VolumeBackups.PINNED), revision));
       progress.accept("Backed up " + claim.key() + " as snapshot " + snapshot + " (pods paused for "
           + results.getOrDefault("pauseMillis", "0") + " ms)");
     }
     if (!results.getOrDefault("warning", "").isEmpty()) {
       progress.accept("Warning: " + results.get("warning"));
     }
+  }
+
+  private Item item(LocalClaim claim, Optional<BackupRecord> record, String password) {
+    var name = claim.volume().name();
+    var copies = record.stream().flatMap(this::copies).toList();
+    var parent = copies.stream().filter(copy -> copy.node().equals(claim.node())).limit(1).map(Copy::snapshot).toList();
+    return new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, password, parent,
+        new Handling(copies.stream().map(Copy::snapshot).toList(), round.attempt(),
+            record.map(known -> known.audit().reread()).orElse(""), true));
   }
 
   /** Reads the volume again, because the groups before it may have taken hours. */

@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 
-/** What the jobs of {@link Copier} and {@link Pruner} have in common. */
+/** What the jobs of this package have in common. */
 final class Jobs {
   private Jobs() {}
 

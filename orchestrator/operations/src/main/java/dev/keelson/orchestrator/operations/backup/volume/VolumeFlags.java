@@ -3,8 +3,11 @@ package dev.keelson.orchestrator.operations.backup.volume;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
+import dev.keelson.serving.flag.DurationConverter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -22,6 +25,16 @@ public final class VolumeFlags {
       description = "Location of the volumes' restic repositories: an existing directory on each volume's node, or"
           + " s3://BUCKET/PATH (default: the folder volumes in --backup-s3-url).")
   private @Nullable String repository;
+
+  @Option(names = "--backup-volumes-timeout", paramLabel = "TIME", converter = Timeout.class,
+      description = "Longest time for backing up or checking the volumes of one pod (default: 24h).")
+  private @Nullable Duration timeout;
+
+  static final class Timeout extends DurationConverter {
+    Timeout() {
+      super(limit -> limit.toSeconds() >= 1, "give at least 1s");
+    }
+  }
 
   /** Gives a location one spelling, because those of snapshots are compared with it. */
   public static final class Base implements ITypeConverter<String> {
@@ -42,7 +55,11 @@ public final class VolumeFlags {
   }
 
   public boolean isGiven() {
-    return !choices.isEmpty() || repository != null;
+    return !choices.isEmpty() || repository != null || timeout != null;
+  }
+
+  public Duration timeout() {
+    return Objects.requireNonNullElse(timeout, Duration.ofHours(24));
   }
 
   public boolean namesBucket() {
@@ -54,6 +71,7 @@ public final class VolumeFlags {
     var merged = new VolumeFlags();
     merged.choices = choices.isEmpty() ? defaults.choices : choices;
     merged.repository = repository == null ? defaults.repository : repository;
+    merged.timeout = timeout == null ? defaults.timeout : timeout;
     return merged;
   }
 
@@ -73,6 +91,6 @@ public final class VolumeFlags {
     if (S3Url.isOne(base)) {
       s3.check();
     }
-    return Optional.of(new VolumeSettings(choices, base, s3));
+    return Optional.of(new VolumeSettings(choices, base, s3, timeout()));
   }
 }

@@ -1,9 +1,9 @@
 /**
- * Chooses the volumes of a backup, has their agents copy them, and deletes old copies.
+ * Chooses the volumes of a backup, has their agents copy them, checks the copies, and deletes old ones.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.operations.backup.volume.VolumeBackups}. All state is in the catalog.
  *
- * <p>Must not know: the store's backups apart from their times, how agents run restic.
+ * <p>Must not know: the store's backups apart from their moments and catalogs, how agents run restic.
  */
 @NullMarked
 package dev.keelson.orchestrator.operations.backup.volume;

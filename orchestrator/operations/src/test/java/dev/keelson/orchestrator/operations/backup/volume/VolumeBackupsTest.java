@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.backup.volume;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.volume.Catalog;
@@ -16,20 +18,25 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.Transfer;
+import dev.keelson.orchestrator.volume.data.Verdict;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,12 +53,15 @@ final class VolumeBackupsTest implements Transport {
   private Instant now = START;
   private JobState.State outcome = JobState.State.DONE;
   private String message = "the disk is full";
+  private final Set<String> gone = new HashSet<>();
+  private String reread = "";
+  private long revision = 1;
 
   @Override
   public Answer send(Request request) {
     var path = request.target().replaceFirst("\\?.*", "");
     if (request.target().contains("?limit")) {
-      var list = Yaml.object("{items: []}");
+      var list = Yaml.object("{items: [], metadata: {resourceVersion: '" + revision + "'}}");
       objects.entrySet().stream().filter(each -> each.getKey().startsWith(path + "/"))
           .forEach(each -> list.withArrayProperty("items").add(each.getValue()));
       return new Answer(200, list);
@@ -64,11 +74,17 @@ final class VolumeBackupsTest implements Transport {
     if (path.endsWith("/jobs")) {
       jobs.add(RecordJson.read(body, Job.class));
       return new Answer(200, RecordJson.write(new JobState(outcome, message, jobs.getLast().items().stream()
-          .collect(Collectors.toMap(Item::volume, _ -> "%08d".formatted(jobs.size()))))));
+          .collect(Collectors.toMap(Item::volume, this::result)))));
     }
+    revision++;
     ApiObject.of(body).editMetadata().setNamespace("kube-system");
     objects.put(request.method().equals("PUT") ? path : path + "/" + ApiObject.of(body).name(), body);
     return new Answer(200, body);
+  }
+
+  private String result(Item item) {
+    return jobs.getLast().kind() == Job.Kind.BACKUP ? "%08d".formatted(jobs.size()) : RecordJson.write(new Verdict(
+        item.snapshots().stream().filter(id -> !gone.contains(id)).toList(), "", reread, false)).toString();
   }
 
   @Override
@@ -117,7 +133,17 @@ final class VolumeBackupsTest implements Transport {
 
   private Optional<String> copy(String choices, Instant since) throws InterruptedException {
     now = now.plusSeconds(10);
-    return new Copier(client, settings(choices), "me", () -> now, _ -> { }).run(since);
+    return new Copier(client, settings(choices), new VolumeBackups.Round("me", "attempt", new Moment(since, 0)),
+        () -> now, _ -> { }).run();
+  }
+
+  private VolumeBackups.Pruned prune(Moment... retained) throws Exception {
+    var series = new VolumeBackups.Series("me", List.of(retained), List.of(), Duration.ofHours(6));
+    return new Pruner(client, settings("all"), series, _ -> { }).run();
+  }
+
+  private BackupRecord record() {
+    return new Catalog(client).all().getFirst();
   }
 
   private String copied() {
@@ -197,27 +223,82 @@ final class VolumeBackupsTest implements Transport {
     copy("all", Instant.MAX);
     copy("all", Instant.MAX);
     assertEquals(List.of("00000001"), jobs.getLast().items().getFirst().snapshots());
-    var pruner = new Pruner(client, settings("all"), "me", _ -> { });
     put("persistentvolumes", Transfer.begin("t", new Transfer.Move(), "n1", "n2", "1").annotate(volume).tree());
-    assertEquals(0, pruner.run(List.of(now)));
+    assertEquals(0, prune().deleted());
     assertTrue(copy("all", Instant.MAX).orElseThrow().contains("is being moved"));
 
     put("persistentvolumes", volume.tree());
     outcome = JobState.State.FAILED;
-    assertEquals(0, pruner.run(List.of(now)));
+    assertEquals(0, prune().deleted());
     assertTrue(copy("all", Instant.MAX).orElseThrow().endsWith("the disk is full"));
     outcome = JobState.State.DONE;
-    assertEquals(1, pruner.run(List.of(now)));
-    assertEquals(List.of(new Copy("00000002", START.plusSeconds(20).toString(), "/mnt", "me", "n1", 1 << 30, false)),
-        new Catalog(client).all().getFirst().copies());
+    assertEquals(1, prune().deleted());
+    assertEquals(new Copy("00000002", START.plusSeconds(20).toString(), "/mnt", "me", "n1", 1 << 30, false, 3),
+        record().copies().getFirst());
+    assertEquals(1, record().copies().size());
   }
 
-  @ParameterizedTest
-  @CsvSource({"70, 70, 40 20", "70, 40, 20", "59, 39, ''", "39, 5, 40"})
-  void each_retained_backup_keeps_the_owners_copy_before_it(int one, int other, String expired) {
-    var copies = Stream.of(60, 50, 40, 20, 10).map(time -> new Copy("" + time, START.plusSeconds(time).toString(),
-        "/mnt", time == 50 ? "other" : "me", "n1", 1, time == 10)).toList();
-    assertEquals(expired, Pruner.expired(copies, "me", List.of(START.plusSeconds(one), START.plusSeconds(other)))
-        .stream().map(Copy::snapshot).collect(Collectors.joining(" ")));
+  @Test
+  void a_lost_snapshot_is_reported_once_and_shown_until_it_is_replaced() throws Exception {
+    node("n1");
+    claim("a", "n1", "");
+    copy("all", Instant.MAX);
+    copy("all", Instant.MAX);
+    gone.add("00000002");
+    assertTrue(prune().loss().orElseThrow().startsWith("shop/a: snapshot 00000002 of "));
+    assertEquals(VolumeBackups.Pruned.NOTHING, prune());
+    assertTrue(record().audit().problem().endsWith("it is missing from /mnt/pv-a"));
+    assertEquals(List.of("1/120", "2/120"), jobs.stream().filter(job -> job.kind() == Job.Kind.CHECK)
+        .map(job -> job.items().getFirst().handling().read()).toList());
+
+    copy("all", START); // does not reuse the lost one
+    assertEquals(new VolumeBackups.Pruned(2, Optional.empty()), prune());
+    assertEquals("", record().audit().problem());
+  }
+
+  @Test
+  void what_verify_finds_fails_it_and_is_read_again_by_the_next_backup() throws Exception {
+    node("n1");
+    claim("a", "n1", "");
+    copy("all", Instant.MAX);
+    var saved = new SavedVolumes(List.of(record()), Set.of("pv-a"), Optional.empty());
+    var verifier = new Verifier(client, new S3Flags(), Duration.ofHours(1), _ -> { });
+    var before = Map.copyOf(objects);
+    verifier.run(saved, Verifier.Depth.RESTORE);
+    assertEquals(Job.Kind.REHEARSE, jobs.getLast().kind());
+    assertEquals(before, objects);
+    outcome = JobState.State.FAILED;
+    assertThrows(UserError.class, () -> verifier.run(saved, Verifier.Depth.READ));
+
+    outcome = JobState.State.DONE;
+    gone.add("00000001");
+    reread = "7/256";
+    assertThrows(UserError.class, () -> verifier.run(saved, Verifier.Depth.READ));
+    assertEquals(List.of("00000001"), record().audit().lost());
+    copy("all", Instant.MAX);
+    assertEquals(new Handling(List.of("00000001"), "attempt", "7/256", true),
+        jobs.getLast().items().getFirst().handling());
+  }
+
+  @Test
+  void namespaces_take_turns() throws Exception {
+    node("n1");
+    List.of("a", "b").forEach(name -> claim(name, "n1", ""));
+    claim("c", "n1", "").editSpec().editClaimRef().setNamespace("web");
+    ApiObject.of(requireNonNull(objects.get("/api/v1/persistentvolumeclaims/c"))).editMetadata().setNamespace("web");
+    copy("all", Instant.MAX);
+    assertEquals("[a][c][b]", copied());
+  }
+
+  @Test
+  void a_volume_that_never_finishes_is_given_up() throws Exception {
+    node("n1");
+    claim("a", "n1", "");
+    outcome = JobState.State.RUNNING;
+    var all = settings("all");
+    var round = new VolumeBackups.Round("me", "", Moment.END);
+    var settings = new VolumeSettings(all.choices(), all.base(), all.s3(), Duration.ofNanos(1));
+    assertTrue(new Copier(client, settings, round, () -> now, _ -> { }).run().orElseThrow()
+        .contains("raise --backup-volumes-timeout"));
   }
 }

@@ -1,0 +1,66 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Waits for work on volumes, and has the store saved whenever that is due meanwhile. The work gets its own thread,
+ * because agents cancel a job that is not polled while the store is written.
+ *
+ * @param first the time until the store is saved for the first time
+ */
+record Meanwhile(BackupLocks locks, Duration first, Duration period, Task saveStore) {
+  /** Runs on the waiting thread, without the store's lock. */
+  @FunctionalInterface
+  interface Task {
+    void run() throws InterruptedException;
+  }
+
+  /** @param interval of the schedule; zero for a command */
+  static Meanwhile beforeBackup(BackupLocks locks, Duration patience, Duration interval, Task saveStore) {
+    return new Meanwhile(locks, patience, period(interval), saveStore);
+  }
+
+  static Meanwhile afterBackup(BackupLocks locks, Duration interval, Task saveStore) {
+    return new Meanwhile(locks, period(interval), period(interval), saveStore);
+  }
+
+  private static Duration period(Duration interval) {
+    return interval.isZero() ? ScheduleFlags.USUAL_INTERVAL : Collections.max(List.of(interval, Saver.PATIENCE));
+  }
+
+  <T> T await(Callable<T> work) throws IOException, InterruptedException {
+    boolean wasLocked = locks.leaveStore();
+    var task = new FutureTask<>(work);
+    Thread.ofPlatform().name("backup volumes").daemon().start(task);
+    try {
+      for (var wait = first; ; wait = period) {
+        try {
+          var result = task.get(wait.toMillis(), TimeUnit.MILLISECONDS);
+          if (wasLocked) {
+            locks.enterStore();
+          }
+          return result;
+        } catch (TimeoutException _) {
+          saveStore.run();
+        }
+      }
+    } catch (ExecutionException failed) {
+      switch (failed.getCause()) {
+        case RuntimeException cause -> throw cause;
+        case Error cause -> throw cause;
+        case InterruptedException cause -> throw cause;
+        case null, default -> throw new IOException(failed);
+      }
+    } finally {
+      task.cancel(true);
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.keelson.orchestrator.operations.backup;
+
+import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import dev.keelson.orchestrator.operations.backup.BackupState.Incomplete;
+import dev.keelson.orchestrator.operations.backup.destination.Moment;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Decides the steps of one backup from the outcome of each before it. Pure.
+ *
+ * @param reuse how old the results of failed attempts may be for this one to keep them
+ * @param failing whether the last attempt has failed
+ */
+record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> lastGood, boolean failing) {
+  static final String INCOMPLETE = "incomplete";
+
+  /** What the backup does about volumes. */
+  enum Volumes { NONE_CHOSEN, SKIPPED, INCLUDED }
+
+  /** What a backup of the store has of the chosen volumes. */
+  sealed interface Coverage {}
+
+  record Complete() implements Coverage {}
+
+  record StoreOnly() implements Coverage {}
+
+  /** @param claims with the cause */
+  record Lacking(String claims) implements Coverage {}
+
+  /** What to do next. */
+  sealed interface Step {}
+
+  /** @param since later copies are kept */
+  record CopyVolumes(Moment since) implements Step {}
+
+  record SaveStore(String reason, Coverage coverage) implements Step {}
+
+  /** Uploads the backup, checks the volumes' repositories, and deletes what is old. */
+  record Distribute(Good backup, Coverage coverage) implements Step {}
+
+  /** @param endsFailure whether it makes up for earlier attempts */
+  record Succeed(Good backup, boolean endsFailure) implements Step {}
+
+  /** @param saved see {@link BackupState.Failure} */
+  record Fail(String message, boolean saved) implements Step {}
+
+  /** The outcome of {@link Distribute}. */
+  sealed interface Distribution {}
+
+  record Distributed() implements Distribution {}
+
+  record NotDistributed(String cause) implements Distribution {}
+
+  /** It was distributed, but snapshots of volumes have turned out to be lost. */
+  record FoundLoss(String loss) implements Distribution {}
+
+  /** The volumes come first, so that the store has their catalog. */
+  Step first(Instant now) {
+    return switch (volumes) {
+      case NONE_CHOSEN -> new SaveStore(reason, new Complete());
+      case SKIPPED -> new SaveStore(reason, new StoreOnly());
+      case INCLUDED -> {
+        var oldest = failing ? now.minus(reuse) : now;
+        var last = lastGood.map(Good::manifest);
+        yield new CopyVolumes(new Moment(last.map(Manifest::taken).filter(oldest::isBefore).orElse(oldest),
+            last.map(Manifest::revision).orElse(0L)));
+      }
+    };
+  }
+
+  /**
+   * A node that is down must not stop the store's backups. But one for each retry would push the older ones out.
+   *
+   * @param earlier the last incomplete backup, if it still exists and has the present secret, keys and targets
+   */
+  Step afterVolumes(Optional<String> lacking, Optional<Incomplete> earlier, Instant now) {
+    if (lacking.isEmpty()) {
+      return new SaveStore(reason, new Complete());
+    }
+    var coverage = new Lacking(lacking.get());
+    return earlier.filter(last -> Duration.between(last.backup().manifest().taken(), now).abs().compareTo(reuse) < 0)
+        .<Step>map(last -> last.distributed() ? new Fail(incomplete(last.backup().file(), coverage.claims()), false)
+            : new Distribute(last.backup(), coverage))
+        .orElse(new SaveStore(INCOMPLETE, coverage));
+  }
+
+  static Step afterDistribution(Distribute step, Distribution outcome) {
+    var file = step.backup().file();
+    if (step.coverage() instanceof Lacking(var claims)) {
+      return new Fail(incomplete(file, claims + switch (outcome) {
+        case Distributed _ -> "";
+        case NotDistributed(var cause) -> " (its upload or the deletion of old backups failed too"
+            + (claims.contains(cause) ? ")" : ": " + cause + ")");
+        case FoundLoss _ -> " (snapshots are lost too; see \"keelson status\")";
+      }), false);
+    }
+    boolean isComplete = step.coverage() instanceof Complete;
+    return switch (outcome) {
+      case Distributed _ -> new Succeed(step.backup(), isComplete);
+      case NotDistributed(var cause) -> new Fail(cause + " (the backup is in " + file + ")", isComplete);
+      // The loss may include the new snapshots, which only another backup replaces.
+      case FoundLoss(var loss) -> new Fail(loss + " (the store is saved in " + file + "; take another backup)", false);
+    };
+  }
+
+  static String incomplete(String location, String lacking) {
+    return "the backup " + location + " is incomplete, because it lacks the data of " + lacking;
+  }
+}

@@ -1,0 +1,25 @@
+package dev.keelson.orchestrator.operations.backup.destination;
+
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
+import dev.keelson.orchestrator.volume.data.Copy;
+import java.time.Instant;
+
+/**
+ * When a backup of the store was taken.
+ *
+ * @param revision of the store, which unlike the time cannot be wrong; 0 if it is unknown
+ */
+public record Moment(Instant time, long revision) {
+  /** After everything. */
+  public static final Moment END = new Moment(Instant.MAX, Long.MAX_VALUE);
+
+  public static Moment of(Manifest manifest) {
+    return new Moment(manifest.taken(), manifest.revision());
+  }
+
+  /** Whether the catalog had the copy then. Copies of earlier releases have only a time. */
+  public boolean includes(Copy copy) {
+    boolean hasRevisions = revision > 0 && copy.revision() > 0;
+    return hasRevisions ? copy.revision() < revision : !Instant.parse(copy.time()).isAfter(time);
+  }
+}

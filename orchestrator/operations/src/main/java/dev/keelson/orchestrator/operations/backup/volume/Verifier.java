@@ -1,0 +1,104 @@
+package dev.keelson.orchestrator.operations.backup.volume;
+
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Handling;
+import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Has the agents read or restore the snapshots that a restore of one backup would use. It repairs nothing. */
+public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer<String> out) {
+  /** How thoroughly a snapshot is checked. */
+  public enum Depth {
+    /** Reads all data of its repository. */
+    READ,
+    /** Restores it into a temporary directory, if its claim exists in the backup. */
+    RESTORE
+  }
+
+  /** Throws a {@link UserError} unless each was found intact. Findings go into the catalog, for the next backup. */
+  public void run(SavedVolumes saved, Depth depth) throws InterruptedException {
+    var holders = Holders.list(client);
+    var live = new Catalog(client).all().stream()
+        .collect(Collectors.toMap(BackupRecord::volume, record -> record, (first, _) -> first));
+    var failures = new ArrayList<String>();
+    for (var record : saved.catalog()) {
+      var copy = record.copies().getFirst();
+      var claim = Pruner.claim(record);
+      var node = Stream.of(copy.node(), holders.homes().getOrDefault(record.volume(), "")).filter(holders::isUp)
+          .findFirst();
+      if (!saved.existing().contains(record.volume())
+          && (depth == Depth.RESTORE || node.isEmpty() || !live.containsKey(record.volume()))) {
+        out.accept(claim + ": skipped snapshot " + copy.snapshot() + ", whose claim was deleted before the backup");
+        continue;
+      }
+      try {
+        var verdict = ask(holders, node.orElse(copy.node()), record, saved, depth);
+        var problem = verdict.intact().contains(copy.snapshot()) ? ""
+            : PrunePlan.describe(record.volume(), List.of(copy), verdict.problem());
+        Optional.ofNullable(live.get(record.volume())).ifPresent(now -> note(now, copy, problem, verdict.reread()));
+        if (problem.isEmpty()) {
+          out.accept(claim + ": snapshot " + copy.snapshot() + " of " + copy.time() + success(verdict, depth));
+          continue;
+        }
+        failures.add(claim + ": " + problem);
+      } catch (IOException | UserError failed) {
+        failures.add(claim + " was not checked: " + Jobs.cause(failed));
+      }
+      out.accept(failures.getLast());
+    }
+    if (!failures.isEmpty()) {
+      throw new UserError(failures.size() + " of the backup's volumes failed the check; " + failures.getFirst());
+    }
+  }
+
+  private Verdict ask(Holders holders, String node, BackupRecord record, SavedVolumes saved, Depth depth)
+      throws IOException, InterruptedException {
+    var volume = record.volume();
+    var copy = record.copies().getFirst();
+    var password = saved.key().map(key -> Catalog.password(key, volume))
+        .orElseGet(() -> new Catalog(client).password(volume));
+    var item = new Item(volume, 0, false, volume, password, List.of(copy.snapshot()),
+        new Handling(List.of(), "", Handling.ALL_DATA, false));
+    var job = Jobs.create(depth == Depth.READ ? Job.Kind.CHECK : Job.Kind.REHEARSE, List.of(item),
+        s3.repository(copy.base()));
+    return holders.ask(node, job, timeout, line -> out.accept(Pruner.claim(record) + ": " + line));
+  }
+
+  private static String success(Verdict verdict, Depth depth) {
+    if (verdict.restored()) {
+      return " was restored, and matches its checksums";
+    }
+    return " is intact" + (depth == Depth.RESTORE ? "; it was read but not restored, because its node has no room" : "")
+        + (verdict.problem().isEmpty() ? "" : "; but other snapshots are not: " + verdict.problem());
+  }
+
+  /** A snapshot that the catalog no longer has was pruned, which is no fault of the repository. */
+  private void note(BackupRecord now, Copy copy, String problem, String reread) {
+    boolean isListed = now.copies().stream().anyMatch(each -> each.snapshot().equals(copy.snapshot()));
+    new Catalog(client).audit(now.volume(), audit -> {
+      var lost = new ArrayList<>(audit.lost());
+      boolean wasLost = lost.remove(copy.snapshot());
+      boolean isLost = isListed && !problem.isEmpty();
+      if (isLost) {
+        lost.add(copy.snapshot());
+      }
+      return new Audit(lost, isLost || wasLost ? problem : audit.problem(), reread.isEmpty() ? audit.reread() : reread,
+          audit.round());
+    });
+  }
+}

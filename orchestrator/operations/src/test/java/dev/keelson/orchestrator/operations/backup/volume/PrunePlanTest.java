@@ -1,0 +1,99 @@
+package dev.keelson.orchestrator.operations.backup.volume;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.keelson.orchestrator.operations.backup.destination.Moment;
+import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Snapshots are named by the revision at which they were catalogued. */
+final class PrunePlanTest {
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+
+  /** The clock runs backwards. */
+  private static Copy copy(int revision, String node) {
+    return new Copy("" + revision, START.minusSeconds(revision).toString(), "/mnt", revision == 50 ? "other" : "me",
+        node, 1, revision == 10, revision);
+  }
+
+  private static List<Moment> moments(String revisions) {
+    return words(revisions).stream().map(Long::parseLong).map(at -> new Moment(START.minusSeconds(at), at)).toList();
+  }
+
+  private static List<String> words(String text) {
+    return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+  }
+
+  /** @param intact by node */
+  private static PrunePlan plan(List<Copy> copies, Map<String, String> intact, String reported, List<Moment> retained,
+      List<Moment> expired) {
+    var verdicts = new TreeMap<String, Verdict>();
+    intact.forEach((node, ids) -> verdicts.put(node, new Verdict(words(ids), "", "", false)));
+    return PrunePlan.of(new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), copies)
+            .withAudit(new Audit(words(reported), "", "", 0)),
+        new Survey(copies.stream().collect(Collectors.toMap(Copy::snapshot, Copy::node)), verdicts),
+        new VolumeBackups.Series("me", retained, expired, Duration.ZERO));
+  }
+
+  private static String outcome(PrunePlan plan) {
+    return switch (plan.action()) {
+      case PrunePlan.Report _ -> "loss";
+      case PrunePlan.Delete(var deletions) ->
+          deletions.stream().flatMap(each -> each.snapshots().stream()).collect(Collectors.joining(" "));
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+      "60 50 40 20 10, '', 70, '', 40 20", "60 50 40 20 10, '', 70 41, '', 20", "60 50 40 20 10, '', 59 40, '', ''",
+      "60 50 40 20 10, '', 39 5, '', 40",
+      "50 40 20 10, '', 70, '', loss", "50 40 20 10, 60, 70, '', 20", "'', 60 40 20, 70, '', ''",
+      "60 50 20 10, '', 70, 41, loss", "60, '', 70, '', 40 20"})
+  void each_backup_keeps_the_owners_last_intact_copy_before_it(String intact, String reported, String retained,
+      String expired, String expected) {
+    var copies = Stream.of(60, 50, 40, 20, 10).map(revision -> copy(revision, "a")).toList();
+    assertEquals(expected, outcome(plan(copies, Map.of("a", intact), reported, moments(retained), moments(expired))));
+  }
+
+  @Test
+  void after_a_move_the_former_node_deletes_only_what_is_known_to_be_replaced() {
+    var copies = List.of(copy(60, "b"), copy(40, "a"), copy(30, "a"));
+    assertEquals(List.of("30", "30", "40 30", ""), Stream.of(Map.of("a", "40 30"), Map.of("a", "40 30", "b", "60"),
+            Map.of("b", "60 40 30"), Map.of("b", "60"))
+        .map(intact -> outcome(plan(copies, intact, "", moments("70"), List.of()))).toList());
+  }
+
+  @Test
+  void copies_of_earlier_releases_go_by_their_time() {
+    var copies = Stream.of(60, 40, 20)
+        .map(time -> new Copy("" + time, START.plusSeconds(time).toString(), "/mnt", "me", "a", 1, false)).toList();
+    var retained = List.of(new Moment(START.plusSeconds(40), 5));
+    assertEquals("20", outcome(plan(copies, Map.of("a", "60 40 20"), "", retained, List.of())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PT6H, 120", "PT1H, 256", "PT1M, 256", "P7D, 4", "P90D, 1"})
+  void each_part_is_read_within_a_month(Duration interval, int parts) {
+    var read = LongStream.range(7, 7 + Math.max(1, Duration.ofDays(30).dividedBy(interval)))
+        .mapToObj(round -> PrunePlan.part(interval, round)).filter(part -> !part.isEmpty()).toList();
+    assertEquals(IntStream.rangeClosed(1, parts).mapToObj(n -> n + "/" + parts).collect(Collectors.toSet()),
+        Set.copyOf(read));
+    assertTrue(read.size() < 2 * parts);
+  }
+}
