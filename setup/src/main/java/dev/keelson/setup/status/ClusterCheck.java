@@ -54,9 +54,11 @@ final class ClusterCheck {
 
   private static void run(Report report, Servers servers, Path kubeconfig, String remedy)
       throws IOException, InterruptedException {
+    var given = servers.urls();
     var answer = servers.ask(ServerView::hasQuorum);
     answer.view().ifPresentOrElse(view -> {
       MemberFindings.add(report, view);
+      PathCheck.run(report, servers, view);
       var client = servers.client(view.url());
       try {
         var list = servers.start(view.url(), () -> client.read(NODES)).join();
@@ -75,7 +77,7 @@ final class ClusterCheck {
       Topic.all().forEach(topic -> topic.check(report, view));
     }, () -> unanswered(report, answer.failures(), remedy));
     // The reader takes the first user of a file, who may be of another cluster if there are several.
-    Kubeconfig.read(kubeconfig).filter(config -> servers.urls().contains(config.server())).ifPresent(config ->
+    Kubeconfig.read(kubeconfig).filter(config -> given.contains(config.server())).ifPresent(config ->
         report.certificate("this client", kubeconfig.getFileName().toString(),
             config.identity().certificate().getNotAfter().toInstant()));
   }

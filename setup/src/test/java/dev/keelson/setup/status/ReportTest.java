@@ -85,6 +85,21 @@ final class ReportTest {
   }
 
   @Test
+  void a_path_that_only_another_server_uses_is_checked_too() {
+    var first = new ServerView("https://10.0.0.1:6443", status.deepCopy());
+    var second = new ServerView("https://10.0.0.2:6443", status.put("self", "2"));
+    PathCheck.add(report, first, List.of(second));
+    assertEquals(Health.HEALTHY, report.health());
+
+    at("2").put("error", "connection timed out").remove("report");
+    PathCheck.add(report, second, List.of(second));
+    assertEquals(Health.HEALTHY, report.health(), "a dead member is reported elsewhere");
+    PathCheck.add(report, first, List.of(second));
+    assertEquals(Health.DEGRADED, report.health());
+    assertTrue(report.list("problems").toString().contains("Server m2 cannot reach member m3 (10.0.0.3), which runs"));
+  }
+
+  @Test
   void the_lost_quorum_is_the_first_problem_and_nobody_leads() {
     status.put("quorum", false);
     List.of("1", "2").forEach(index -> at(index).put("error", "Connection refused").remove("report"));
