@@ -42,16 +42,20 @@ final class VolumeBackup {
     if (present.orElse(List.of()).isEmpty()) {
       mounts.require(base);
     }
-    pass("backing up ", data, present.isPresent() ? parent(present.get(), warn) : create());
+    pass("backing up ", data, present.isPresent() ? parent(present.get(), warn) : create(warn));
     clonable = clones.arePossible(data);
   }
 
-  private Optional<String> create() throws IOException, InterruptedException {
+  private Optional<String> create(Consumer<String> warn) throws IOException, InterruptedException {
     // The snapshots of other nodes may be in directories of their own, but a bucket is the same for all.
     if (!item.snapshots().isEmpty() || (restic.directory().isEmpty() && !item.handling().kept().isEmpty())) {
       throw new IOException(ResticErrors.vanished(restic.location(), item.volume()));
     }
     restic.init();
+    if (!item.handling().kept().isEmpty()) {
+      warn.accept(restic.location() + " was created anew, although other nodes have written snapshots to that path; if"
+          + " it is a share, mount it on this node, and take another backup");
+    }
     return Optional.empty();
   }
 

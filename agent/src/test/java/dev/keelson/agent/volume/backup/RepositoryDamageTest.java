@@ -105,6 +105,12 @@ final class RepositoryDamageTest {
     assertEquals(List.of(), OwnedFiles.entries(node.base));
   }
 
+  @Test
+  void a_moved_volume_may_start_a_repository_on_its_new_node_with_a_warning() throws Exception {
+    var results = backups.backup(job(Job.Kind.BACKUP, keeping("", "00000000")), _ -> { });
+    assertTrue(results.getOrDefault("warning", "").contains("was created anew"), results::toString);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {DATA + " -delete", DATA + HIT, DATA + " | xargs truncate -s 1500000",
       "find data -type f -size -100" + HIT, "find index -type f" + HIT, "rm index/*", "find snapshots -type f" + HIT})
