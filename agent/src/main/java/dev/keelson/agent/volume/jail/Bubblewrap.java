@@ -1,10 +1,9 @@
 package dev.keelson.agent.volume.jail;
 
+import dev.keelson.base.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +37,7 @@ final class Bubblewrap {
     if (trial.passes(original)) {
       return original;
     }
-    refresh(original);
+    refresh(original, copy);
     if (trial.passes(copy)) {
       return copy;
     }
@@ -48,16 +47,9 @@ final class Bubblewrap {
   }
 
   /** The copy follows the updates of the package. Jails that run keep the former file. */
-  private void refresh(Path original) throws IOException {
+  private static synchronized void refresh(Path original, Path copy) throws IOException {
     if (!Files.exists(copy) || Files.mismatch(original, copy) >= 0) {
-      var next = Files.createTempFile(copy.resolveSibling(""), ".bwrap", ".new",
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      try {
-        Files.write(next, Files.readAllBytes(original));
-        Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(next);
-      }
+      AtomicFile.at(copy).withMode("rwx------").write(Files.readAllBytes(original));
     }
   }
 }
