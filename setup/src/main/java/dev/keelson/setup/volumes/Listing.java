@@ -1,5 +1,7 @@
 package dev.keelson.setup.volumes;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
@@ -108,10 +110,10 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
 
   /** The output of {@code keelson volumes backups}. */
   static String text(ClaimBackups backups) {
-    return table(List.of("TIME", "SNAPSHOT", "NODE", "REPOSITORY", "CLAIM", "SIZE"), backups.records().stream()
+    return table(List.of("TIME", "SNAPSHOT", "NODE", "REPOSITORY", "CLAIM", "USED"), backups.records().stream()
         .flatMap(record -> record.copies().stream().map(copy -> List.of(copy.time(), copy.snapshot(), copy.node(),
             copy.base() + "/" + record.volume(), backups.isCurrent(record) ? "current" : "deleted",
-            size(copy.bytes())))));
+            size(requireNonNullElse(copy.usedBytes(), -1L))))));
   }
 
   private static String table(List<String> header, Stream<List<String>> body) {

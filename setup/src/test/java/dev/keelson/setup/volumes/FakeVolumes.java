@@ -106,7 +106,7 @@ public final class FakeVolumes implements Transport {
   void backUp(PersistentVolume volume, String snapshot, int day) {
     var _ = new Catalog(client).password(volume.name());
     new Catalog(client).add(volume, Map.of(),
-        new Copy(snapshot, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false));
+        new Copy(snapshot, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false, 0, day * 1024L));
   }
 
   private void put(String resource, ObjectNode object) {

@@ -89,7 +89,7 @@ final class VolumesCommandTest {
   @Test
   void plain_restic_gets_the_repository_and_the_password() {
     run("backups shop/db");
-    assertPrinted("REPOSITORY  CLAIM    SIZE\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  1.0 GiB\n");
+    assertPrinted("REPOSITORY  CLAIM    USED\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  3.0 KiB\n");
     run("password shop/db");
     assertPrinted("\n" + new Catalog(api.client).password("pv-db") + "\n");
   }

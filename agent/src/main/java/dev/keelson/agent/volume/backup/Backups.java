@@ -131,7 +131,9 @@ public final class Backups {
     });
     var results = new LinkedHashMap<String, String>();
     for (var backup : backups) {
-      results.put(backup.volume(), backup.afterPause());
+      var snapshot = backup.afterPause();
+      results.put(backup.volume(), snapshot.id());
+      results.put(backup.volume() + ".bytes", Long.toString(snapshot.bytes()));
     }
     results.put("pauseMillis", Long.toString(paused.toMillis()));
     if (!warnings.isEmpty()) {

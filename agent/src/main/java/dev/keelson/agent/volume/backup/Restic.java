@@ -44,10 +44,11 @@ final class Restic {
   private final String location;
 
   /** @param complete false if files vanished or could not be read */
-  record Snapshot(String id, boolean complete) {}
+  record Snapshot(String id, boolean complete, long bytes) {}
 
   /** A line of {@code --json}. */
-  record Report(@JsonProperty("percent_done") double done, @JsonProperty("snapshot_id") String snapshot) {}
+  record Report(@JsonProperty("percent_done") double done, @JsonProperty("snapshot_id") String snapshot,
+      @JsonProperty("total_bytes_processed") long bytes) {}
 
   /** The output of {@code stats}. */
   record Statistics(@JsonProperty("total_size") long bytes) {}
@@ -142,18 +143,18 @@ final class Restic {
    */
   Snapshot backup(Path data, Optional<String> parent, boolean live, String attempt, Consumer<String> percent)
       throws IOException, InterruptedException {
-    var ids = new ArrayList<String>();
+    var summaries = new ArrayList<Report>();
     var arguments = new ArrayList<>(
         List.of("backup", "--json", "--host=keelson", parent.map(id -> "--parent=" + id).orElse("--force"), DATA));
     if (!attempt.isEmpty()) {
       arguments.add(tag(attempt));
     }
     var exit = write(List.of(new Bind(data, DATA, false)), arguments, directory(),
-        line -> report(line, percent, ids::add));
-    if (ids.isEmpty() || !(exit.code() == 0 || (live && exit.code() == ResticErrors.INCOMPLETE))) {
+        line -> report(line, percent, summaries::add));
+    if (summaries.isEmpty() || !(exit.code() == 0 || (live && exit.code() == ResticErrors.INCOMPLETE))) {
       throw ResticErrors.explain(exit, location);
     }
-    return new Snapshot(ids.getLast(), exit.code() == 0);
+    return new Snapshot(summaries.getLast().snapshot(), exit.code() == 0, summaries.getLast().bytes());
   }
 
   /** The snapshots that were saved with this {@link Handling#attempt}. */
@@ -239,11 +240,11 @@ final class Restic {
     check(Exit.await(process, line -> report(line, percent, _ -> { })));
   }
 
-  private static void report(String line, Consumer<String> percent, Consumer<String> snapshot) {
+  private static void report(String line, Consumer<String> percent, Consumer<Report> summary) {
     try {
       var report = RecordJson.parse(line, Report.class);
       if (!report.snapshot().isEmpty()) {
-        snapshot.accept(report.snapshot());
+        summary.accept(report);
       } else if (report.done() > 0) {
         percent.accept(Math.min(100, (int) (100 * report.done())) + "%");
       }

@@ -89,11 +89,11 @@ final class VolumeBackup {
   }
 
   /** Returns the snapshot that shows the volume as it was during the pause. */
-  String afterPause() throws IOException, InterruptedException {
+  Restic.Snapshot afterPause() throws IOException, InterruptedException {
     if (clone.isPresent()) {
       pass("backing up a clone of ", clone.get(), Optional.empty());
     }
-    return snapshots.getLast().id();
+    return snapshots.getLast();
   }
 
   /**

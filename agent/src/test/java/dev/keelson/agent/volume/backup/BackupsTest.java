@@ -181,6 +181,7 @@ final class BackupsTest {
       node.hook("post", "fsfreeze --unfreeze .");
       var results = backups(node, 0).backup(job(node), _ -> { });
       assertTrue(results.getOrDefault("warning", "").contains("remove fsfreeze"), results.toString());
+      assertEquals("5", results.get(VOLUME + ".bytes"));
       assertEquals("text\n", Files.readString(restore(node, requireNonNull(results.get(VOLUME))).resolve("file")));
     }
   }

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.volume.data;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A good backup of a volume.
  *
@@ -9,10 +11,11 @@ package dev.keelson.orchestrator.volume.data;
  * @param bytes the capacity of the volume at that time
  * @param pinned whether it belongs to a named backup, which retention keeps
  * @param revision of the store just before the copy was catalogued; 0 if it is unknown
+ * @param usedBytes the size of its files; null if the agent or server was of 0.2.0
  */
 public record Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned,
-    long revision) {
+    long revision, @Nullable Long usedBytes) {
   public Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned) {
-    this(snapshot, time, base, server, node, bytes, pinned, 0);
+    this(snapshot, time, base, server, node, bytes, pinned, 0, null);
   }
 }

@@ -16,7 +16,6 @@ import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Repository;
-import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -117,8 +116,10 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
       if (!snapshot.matches("[0-9a-f]{8,64}")) {
         throw new UserError("node " + node + " reported no snapshot; see the log of its agent");
       }
+      var used = results.getOrDefault(claim.volume().name() + ".bytes", "");
       catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()), new Copy(snapshot, time,
-          settings.base(), round.owner(), node, claim.bytes(), round.owner().equals(VolumeBackups.PINNED), revision));
+          settings.base(), round.owner(), node, claim.bytes(), round.owner().equals(VolumeBackups.PINNED), revision,
+          used.matches("\\d{1,18}") ? Long.valueOf(used) : null));
       progress.accept("Backed up " + claim.key() + " as snapshot " + snapshot + " (pods paused for "
           + results.getOrDefault("pauseMillis", "0") + " ms)");
     }
@@ -139,7 +140,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
   /** Reads the volume again, because the groups before it may have taken hours. */
   private void requireInPlace(LocalClaim claim) {
     var volume = client.get(PersistentVolume.TYPE, ObjectKey.of(claim.volume()));
-    if (Transfer.running(volume).isPresent()
+    if (LocalClaim.transferAtWork(volume).isPresent()
         || !PersistentVolumes.localNode(volume).equals(Optional.of(claim.node()))) {
       throw new UserError(claim.key() + " is being moved or restored; take another backup afterwards");
     }

@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Job;
-import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Verdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +35,7 @@ record Holders(RestClient client, Map<String, Boolean> ready, Map<String, String
     var busy = new HashSet<String>();
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
       PersistentVolumes.localNode(volume).ifPresent(node -> homes.put(volume.name(), node));
-      Transfer.running(volume).ifPresent(transfer -> busy.addAll(List.of(volume.name(), transfer.origin())));
+      LocalClaim.transferAtWork(volume).ifPresent(transfer -> busy.addAll(List.of(volume.name(), transfer.origin())));
     }
     return new Holders(client, ready, homes, busy);
   }

@@ -53,6 +53,11 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
         .map(Map.Entry::getValue).toList();
   }
 
+  /** Empty once a transfer only cleans up. A pod's finalizer can prolong that forever, and must not stop backups. */
+  static Optional<Transfer> transferAtWork(PersistentVolume volume) {
+    return Transfer.of(volume).filter(transfer -> transfer.canAbort() || transfer.phase() == Transfer.Phase.COMMITTED);
+  }
+
   private static void trim(Pod pod) {
     pod.removeStatus();
     pod.editMetadata().removeManagedFields().removeAnnotations();

@@ -61,8 +61,10 @@ record PrunePlan(Audit audit, Action action) {
         && (expected.contains(copy) || !survey.problem(copy).isEmpty())).toList();
     var shown = !news.isEmpty() ? news : record.copies().stream().limit(1).filter(lost::contains).toList();
     var problem = shown.isEmpty() ? "" : describe(record.volume(), shown, survey.problem(shown.getFirst()));
-    // A corrupt file is known to be gone only if every node that may have it has read again.
-    boolean isComplete = record.copies().stream().noneMatch(copy -> survey.of(copy) == Survey.Condition.UNKNOWN);
+    // A corrupt file is known to be gone only if every node that may have it has read again. Without its
+    // repository, a node has read nothing.
+    boolean isComplete = record.copies().stream().noneMatch(copy -> survey.of(copy) == Survey.Condition.UNKNOWN)
+        && survey.verdicts().values().stream().noneMatch(each -> each.intact().isEmpty() && !each.problem().isEmpty());
     var reread = survey.verdicts().values().stream().map(Verdict::reread).filter(part -> !part.isEmpty()).findFirst()
         .orElse(isComplete ? "" : before.reread());
     boolean advances = !series.interval().isZero() && before.reread().isEmpty() && !survey.verdicts().isEmpty();

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -124,7 +125,8 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
   }
 
   String owner(BackupRecord record) {
-    return (isCurrent(record) ? "the current claim" : "a deleted claim") + " (volume " + record.volume() + ")";
+    return (isCurrent(record) ? "the current claim" : "a deleted claim") + " (volume " + record.volume()
+        + Optional.ofNullable(first(record).usedBytes()).map(bytes -> ", " + PlacedCopy.size(bytes)).orElse("") + ")";
   }
 
   private static Copy first(BackupRecord record) {

@@ -29,7 +29,7 @@ final class PrunePlanTest {
   /** The clock runs backwards. */
   private static Copy copy(int revision, String node) {
     return new Copy("" + revision, START.minusSeconds(revision).toString(), "/mnt", revision == 50 ? "other" : "me",
-        node, 1, revision == 10, revision);
+        node, 1, revision == 10, revision, null);
   }
 
   private static List<Moment> moments(String revisions) {
@@ -77,6 +77,15 @@ final class PrunePlanTest {
     assertEquals(List.of("30", "30", "40 30", ""), Stream.of(Map.of("a", "40 30"), Map.of("a", "40 30", "b", "60"),
             Map.of("b", "60 40 30"), Map.of("b", "60"))
         .map(intact -> outcome(plan(copies, intact, "", moments("70"), List.of()))).toList());
+  }
+
+  @Test
+  void a_corrupt_file_is_not_forgotten_while_its_repository_is_not_mounted() {
+    var record = new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), List.of(copy(60, "a")))
+        .withAudit(new Audit(List.of("60"), "corrupt", "3/9", 0));
+    var survey = new Survey(Map.of("60", "a"), Map.of("a", new Verdict(List.of(), "has vanished", "", false)));
+    var series = new VolumeBackups.Series("me", moments("70"), List.of(), Duration.ZERO);
+    assertEquals("3/9", PrunePlan.of(record, survey, series).audit().reread());
   }
 
   @Test

@@ -227,13 +227,14 @@ final class VolumeBackupsTest implements Transport {
     assertEquals(0, prune().deleted());
     assertTrue(copy("all", Instant.MAX).orElseThrow().contains("is being moved"));
 
-    put("persistentvolumes", volume.tree());
+    var cleaningUp = Transfer.begin("t", new Transfer.Move(), "n2", "n1", "1").in(Transfer.Phase.RELEASING);
+    put("persistentvolumes", cleaningUp.annotate(volume).tree());
     outcome = JobState.State.FAILED;
     assertEquals(0, prune().deleted());
     assertTrue(copy("all", Instant.MAX).orElseThrow().endsWith("the disk is full"));
     outcome = JobState.State.DONE;
     assertEquals(1, prune().deleted());
-    assertEquals(new Copy("00000002", START.plusSeconds(20).toString(), "/mnt", "me", "n1", 1 << 30, false, 3),
+    assertEquals(new Copy("00000002", START.plusSeconds(20).toString(), "/mnt", "me", "n1", 1 << 30, false, 3, null),
         record().copies().getFirst());
     assertEquals(1, record().copies().size());
   }
