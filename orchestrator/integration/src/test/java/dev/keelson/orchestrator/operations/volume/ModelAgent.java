@@ -1,14 +1,20 @@
 package dev.keelson.orchestrator.operations.volume;
 
+import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What an agent does with one volume. Each directory is a string, which is empty if it does not exist. */
@@ -18,17 +24,34 @@ final class ModelAgent {
   String home = "";
   String held = "";
   String incoming = "";
-  String replaced = "";
+  /** By the part of their names that follows the volume's. */
+  final Map<String, String> setAside = new TreeMap<>();
+  Optional<String> movedTo = Optional.empty();
   boolean inUse;
   boolean failsNextJob;
   boolean isSlow;
 
   private final String node;
   private final Map<String, JobState> jobs = new HashMap<>();
+  private final Function<Item, Optional<Snapshot>> repository;
   private String token = "";
+  private String restored = "";
 
-  ModelAgent(String node) {
+  record Snapshot(String id, String data) {}
+
+  ModelAgent(String node, Function<Item, Optional<Snapshot>> repository) {
     this.node = node;
+    this.repository = repository;
+  }
+
+  /** The data in each directory, while no transfer runs. */
+  Map<NodeCopy, String> directories(String volume) {
+    var all = new LinkedHashMap<NodeCopy, String>();
+    if (!home.isEmpty()) {
+      all.put(new NodeCopy(volume, NodeCopy.Role.LIVE, "/" + volume, -1), home);
+    }
+    setAside.forEach((name, data) -> all.put(NodeCopy.setAside("/.replaced/" + volume + "." + name, -1), data));
+    return all;
   }
 
   void restart() {
@@ -48,7 +71,7 @@ final class ModelAgent {
         ? JobState.State.FAILED : run(job, transfer, peer, known == null || isSlow);
     failsNextJob = false;
     var result = new JobState(state, job.kind() + " " + state,
-        Map.of(job.items().getFirst().volume(), job.kind() == Job.Kind.RESTORE ? "s1" : "/" + node));
+        Map.of(job.items().getFirst().volume(), job.kind() == Job.Kind.RESTORE ? restored : "/" + node));
     jobs.put(job.id(), result);
     return result;
   }
@@ -74,7 +97,9 @@ final class ModelAgent {
         token = job.peer().token();
       }
       case RESTORE -> {
-        return fill(BACKUP, partly);
+        var snapshot = repository.apply(job.items().getFirst());
+        restored = snapshot.map(Snapshot::id).orElse("");
+        return snapshot.map(found -> fill(found.data(), partly)).orElse(JobState.State.FAILED);
       }
       case SEND, SEND_LAST -> {
         return peer.filter(agent -> agent.token.equals(job.peer().token()))
@@ -88,8 +113,12 @@ final class ModelAgent {
         home = "";
       }
       case ACTIVATE -> {
+        if (transfer.work() instanceof Transfer.Adopt(var name) && !name.isEmpty()) {
+          incoming = requireNonNullElse(setAside.remove(name.substring(name.indexOf('.') + 1)), "");
+        }
         home += incoming;
         incoming = "";
+        movedTo = Optional.empty();
       }
       case RETIRE, ABORT -> cleanUp(transfer);
       default -> { }
@@ -109,12 +138,19 @@ final class ModelAgent {
       held = "";
       incoming = "";
     } else if (transfer.phase() == Phase.RELEASING || transfer.phase() == Phase.DONE) {
-      if (!node.equals(transfer.target())) {
-        held += home;
-        home = "";
-      }
-      replaced += transfer.isMove() ? "" : held;
+      setAside(transfer.isMove() && node.equals(transfer.source()) ? "" : held, transfer.id());
       held = "";
+      if (node.equals(transfer.source()) && !node.equals(transfer.target())) {
+        setAside(home, transfer.id());
+        home = "";
+        movedTo = Optional.of(transfer.target());
+      }
+    }
+  }
+
+  private void setAside(String data, String name) {
+    if (!data.isEmpty() && setAside.putIfAbsent(name, data) != null) {
+      setAside(data, name + ".2");
     }
   }
 }

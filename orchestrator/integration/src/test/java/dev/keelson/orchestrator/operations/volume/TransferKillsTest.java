@@ -110,7 +110,7 @@ final class TransferKillsTest {
         assertEquals(node.equals(home) ? acknowledged : "", agent(node).home, name);
         assertEquals("", agent(node).held + agent(node).incoming, name);
       }
-      assertEquals(replaced, agent("a").replaced, name);
+      assertEquals(replaced, String.join("", agent("a").setAside.values()), name);
       assertEquals(Optional.empty(), new TransferSecret(nodes.admin, state.transfer().id()).read(), name);
       return state.transfer().phase();
     }

@@ -22,6 +22,7 @@ import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Inventory;
+import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A real API server with the nodes a and b, whose agents are models. Volumes are named like their claims. */
 final class TwoNodes implements Transport {
@@ -44,6 +46,8 @@ final class TwoNodes implements Transport {
   final ApiClient admin;
   final Set<String> silent = new HashSet<>();
   boolean isOutdated;
+  Function<Item, Optional<ModelAgent.Snapshot>> repository =
+      _ -> Optional.of(new ModelAgent.Snapshot(COPY.snapshot(), ModelAgent.BACKUP));
 
   /** Runs before each request that may change something. */
   Runnable beforeWrite = () -> { };
@@ -95,26 +99,38 @@ final class TwoNodes implements Transport {
   }
 
   void deploy(Consumer<Pod> edit, String... claims) {
-    var pod = Pod.of(Yaml.object("{metadata: {name: app}, spec: {nodeName: a, containers: [{name: c, image: i}]}}"));
-    edit.accept(pod);
     for (var name : claims) {
-      admin.create(PersistentVolume.TYPE, "", TransferState.locate(PersistentVolume.of(Yaml.object("""
-          metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
-          spec:
-            capacity: {storage: 1Mi}
-            accessModes: [ReadWriteOnce]
-            claimRef: {apiVersion: v1, kind: PersistentVolumeClaim, namespace: default, name: %s}
-          """.formatted(name, name))), "a", "/a"));
-      admin.create(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, "default", Yaml.object("""
-          metadata: {name: %s}
-          spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
-          """.formatted(name, name)));
+      createClaim(name, name, "a");
+      agent("a", name).home = "live";
+    }
+    var pod = pod(List.of(claims));
+    pod.editSpec().setNodeName("a");
+    edit.accept(pod);
+    admin.create(Pod.TYPE, "default", pod);
+  }
+
+  static Pod pod(List<String> claims) {
+    var pod = Pod.of(Yaml.object("{metadata: {name: app}, spec: {containers: [{name: c, image: i}]}}"));
+    for (var name : claims) {
       var volume = Volume.empty().setName(name);
       volume.editPersistentVolumeClaim().setClaimName(name);
       pod.editSpec().editVolumes().add(volume);
-      agent("a", name).home = "live";
     }
-    admin.create(Pod.TYPE, "default", pod);
+    return pod;
+  }
+
+  void createClaim(String name, String volume, String node) {
+    admin.create(PersistentVolume.TYPE, "", TransferState.locate(PersistentVolume.of(Yaml.object("""
+        metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
+        spec:
+          capacity: {storage: 1Mi}
+          accessModes: [ReadWriteOnce]
+          claimRef: {apiVersion: v1, kind: PersistentVolumeClaim, namespace: default, name: %s}
+        """.formatted(volume, name))), node, "/" + node));
+    admin.create(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, "default", Yaml.object("""
+        metadata: {name: %s}
+        spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+        """.formatted(name, volume)));
   }
 
   Transfers transfers() {
@@ -144,7 +160,7 @@ final class TwoNodes implements Transport {
   }
 
   ModelAgent agent(String node, String volume) {
-    return agents.computeIfAbsent(node + "/" + volume, _ -> new ModelAgent(node));
+    return agents.computeIfAbsent(node + "/" + volume, _ -> new ModelAgent(node, repository));
   }
 
   void setReady(String node, boolean ready) {
