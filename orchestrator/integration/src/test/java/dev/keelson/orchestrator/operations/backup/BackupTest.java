@@ -227,10 +227,13 @@ final class BackupTest {
     server.reserveBytes = Long.MAX_VALUE;
     var full = schedule("--backup-keep=1");
     tickAfter(Duration.ofDays(7), full);
-    tickAfter(Duration.ofMinutes(1), full);
+    tickAfter(Duration.ofSeconds(29), full);
     assertEquals(before, server.backupFiles());
     assertEquals(1, events.size());
     assertTrue(events.getFirst().endsWith("free some space"), events::toString);
+    tickAfter(Duration.ofSeconds(1), full);
+    tickAfter(Duration.ofSeconds(59), full);
+    assertEquals(2, events.size(), "the first retry comes soon, and the next after twice the time");
     assertFalse(full.isOverdue());
     tickAfter(Duration.ofHours(1), full);
     assertTrue(full.isOverdue());

@@ -4,12 +4,15 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
 import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,8 @@ import org.slf4j.LoggerFactory;
 final class Schedule {
   private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
 
-  private static final Duration RETRY = Duration.ofMinutes(5);
+  /** A brief fault should not leave the cluster degraded for minutes. */
+  private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
   /** How long a backup may be due before that is a problem. */
   private static final Duration GRACE = Duration.ofHours(1);
 
@@ -34,6 +38,7 @@ final class Schedule {
   private final InstantSource clock;
   private final Consumer<String> failures;
   private Optional<Failure> reported = Optional.empty();
+  private int failuresInARow;
   private Optional<Instant> interim = Optional.empty();
   private volatile @Nullable Instant dueSince;
   /** A failure that is not on disk, because that is full. */
@@ -80,7 +85,7 @@ final class Schedule {
       dueSince = due.isEmpty() ? null : clock.instant();
     }
     var failure = failure();
-    var pause = RETRY.compareTo(interval) < 0 ? RETRY : interval;
+    var pause = Collections.min(List.of(RETRIES.after(failuresInARow), interval));
     if (failure.isPresent() ? hasPassed(pause, Instant.parse(failure.get().time())) : due.isPresent()) {
       attempt();
       report();
@@ -139,7 +144,10 @@ final class Schedule {
 
   private void report() {
     var failure = failure();
-    if (failure.isPresent() && !failure.equals(reported)) {
+    if (failure.isEmpty()) {
+      failuresInARow = 0;
+    } else if (!failure.equals(reported)) {
+      failuresInARow++;
       LOG.warn("Failed to back up this server; will retry: {}", failure.get().message());
       failures.accept(failure.get().message());
     }
