@@ -253,6 +253,7 @@ final class VolumesIT {
     during(1, "mv %s %1$s.away".formatted(repository), "mv %s.away %1$s".formatted(repository), () -> {
       server.refuses("has vanished", save("frail"));
       server.untilContains("default/frail is lost", "keelson status || true");
+      assertEquals("Lost\n", server.succeeds("keelson volumes backups frail | awk 'NR == 2 { print $NF }'"));
     });
     server.succeeds(save("frail"));
 

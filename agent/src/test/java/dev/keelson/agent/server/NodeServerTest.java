@@ -274,7 +274,7 @@ final class NodeServerTest {
     assertEquals("401 Unauthorized", ask(stranger, "/volumes"));
     assertEquals("403 Forbidden (user=ann, verb=get, resource=nodes, subresource=proxy)",
         ask(stranger, "/volumes", "Authorization", "Bearer ann-volumes"));
-    assertEquals("200 {\"used\":{\"v\":1},\"setAside\":[],\"copies\":[],\"movedTo\":{}}",
+    assertEquals("200 {\"used\":{\"v\":1},\"setAside\":[],\"copies\":[],\"movedTo\":{},\"adoptsAndChecks\":true}",
         ask(admin, "/volumes"));
     var job = ("{\"id\": \"j\", \"kind\": \"SEAL\"}" + " ".repeat(100_000)).getBytes(StandardCharsets.UTF_8);
     assertEquals("401 Unauthorized", post(stranger, "/volumes/jobs", job));

@@ -91,6 +91,7 @@ final class VolumeMoveTest {
   private final Closer parts = new Closer();
   private final AtomicInteger ids = new AtomicInteger();
   private volatile PersistentVolume volume = PersistentVolume.empty();
+  private volatile boolean isDeleted;
   private volatile List<Pod> pods = List.of();
   private List<X509Certificate> authorities;
   private Peer peer;
@@ -231,6 +232,19 @@ final class VolumeMoveTest {
     assertEquals(List.of(NodeCopy.setAside(aside.toString(), FileTree.footprint(aside).bytes())), inventory.copies());
   }
 
+  @Test
+  void the_note_of_a_move_is_deleted_with_its_volume() throws Exception {
+    enter(Phase.RELEASING, "b");
+    run(source, Job.Kind.RETIRE);
+    var note = home("a").resolveSibling(".moved/v");
+    assertTrue(Files.exists(note));
+    isDeleted = true;
+    source.volumeChanged(Optional.of(volume), Optional.empty());
+    while (Files.exists(note)) {
+      Thread.sleep(10);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"''", "v.old"})
   void an_adopted_copy_survives_an_abort_and_is_in_place_after_the_commit(String setAside) throws Exception {
@@ -369,7 +383,7 @@ final class VolumeMoveTest {
 
       @Override
       public Optional<PersistentVolume> volume(String name) {
-        return Optional.of(volume);
+        return isDeleted ? Optional.empty() : Optional.of(volume);
       }
 
       @Override

@@ -1,6 +1,7 @@
 package dev.keelson.setup.backup;
 
 import dev.keelson.api.etcd.offline.StoppedMember;
+import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.operations.backup.BackupSource;
 import dev.keelson.orchestrator.operations.backup.BackupState;
@@ -8,7 +9,6 @@ import dev.keelson.orchestrator.operations.backup.DiskSpace;
 import dev.keelson.orchestrator.operations.backup.TrialRestore;
 import dev.keelson.orchestrator.operations.backup.destination.BackupNames;
 import dev.keelson.orchestrator.operations.backup.destination.BackupTarget;
-import dev.keelson.orchestrator.operations.backup.destination.Retention;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
 import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
@@ -29,6 +29,8 @@ import java.util.function.Consumer;
  * @param given must open the backup; the server's own secret is used if it is the backup's
  */
 record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Consumer<String> out) {
+  private static final String LACK = "some chosen volumes have only an earlier snapshot, or none";
+
   void verify(Optional<String> location, boolean withVolumes) throws IOException, InterruptedException {
     var done = new HashSet<Manifest>();
     if (location.isPresent()) {
@@ -49,7 +51,7 @@ record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Cons
       var unlocked = secret.isPresent() ? Optional.of(backup.unlock(secret.get())) : Optional.<UnlockedBackup>empty();
       if (unlocked.isPresent() && unlocked.get().verifyAndFind(SavedVolumes.MARK) && done.add(manifest)) {
         if (withVolumes) {
-          check(restore(backup, unlocked.get()), Verifier.Depth.READ);
+          check(manifest, restore(backup, unlocked.get()), Verifier.Depth.READ);
         } else {
           out.accept("Its volumes were not checked.");
         }
@@ -58,7 +60,9 @@ record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Cons
       out.accept(secret.isPresent() ? "It was decrypted with " + manifest.protection() + "."
           : "Only its checksum was checked, and no volume. To decrypt it, give " + manifest.protection() + " with "
               + (manifest.needsPassphrase() ? "--passphrase-file." : "--token-file."));
-      noteIfIncomplete(manifest);
+      if (manifest.lacksVolumes()) {
+        out.accept("It is incomplete: " + LACK + ".");
+      }
     }
   }
 
@@ -68,13 +72,16 @@ record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Cons
       var manifest = backup.manifest();
       var volumes = restore(backup, backup.unlock(secret(manifest).orElseThrow(backup::needsItsSecret)));
       out.accept("Restored and opened the store of " + backup.name() + ": " + describe(manifest));
-      check(volumes, Verifier.Depth.RESTORE);
+      check(manifest, volumes, Verifier.Depth.RESTORE);
       long without = volumes.existing().stream()
           .filter(name -> volumes.catalog().stream().noneMatch(record -> record.volume().equals(name))).count();
       if (without > 0) {
         out.accept("It has no data for " + without + " of its " + volumes.existing().size() + " PersistentVolumes.");
       }
-      noteIfIncomplete(manifest);
+      if (manifest.lacksVolumes()) {
+        throw new UserError(backup.name() + " can be restored, but is incomplete: " + LACK + "; take another backup,"
+            + " or name a complete one from \"keelson backup list\"");
+      }
       var data = server.files().dataDirectory();
       var state = new BackupState(data);
       if (new StoppedMember(data).isOurs()
@@ -90,20 +97,14 @@ record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Cons
         BackupNames.cluster(manifest), manifest.server(), manifest.time(), manifest.version());
   }
 
-  private void noteIfIncomplete(Manifest manifest) {
-    if (Set.of("incomplete", Retention.INTERIM).contains(manifest.reason())) {
-      out.accept("It is incomplete: some chosen volumes have only an earlier snapshot, or none.");
-    }
-  }
-
   private SavedVolumes restore(BackupFile backup, UnlockedBackup unlocked) throws IOException {
     return new TrialRestore(Inspecting.DOWNLOADS, new DiskSpace(server.files().dataDirectory())).run(backup, unlocked);
   }
 
-  private void check(SavedVolumes volumes, Verifier.Depth depth) throws InterruptedException {
+  private void check(Manifest manifest, SavedVolumes volumes, Verifier.Depth depth) throws InterruptedException {
     if (!volumes.catalog().isEmpty()) {
       new ClusterVolumes(server.kubeconfig(), SystemTime.CLOCK, out)
-          .verify(volumes, depth, server.targets().s3(), server.targets().volumeTimeout());
+          .verify(manifest, volumes, depth, server.targets().s3(), server.targets().volumeTimeout());
     }
   }
 

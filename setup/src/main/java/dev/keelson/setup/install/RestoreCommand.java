@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
 import dev.keelson.orchestrator.operations.backup.file.BackupSecret;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
@@ -77,11 +78,19 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin
   SetupFlags flags = new SetupFlags();
 
+  private @Nullable Manifest restored;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     var out = requireNonNull(spec).commandLine().getOut();
     Installer.onThisMachine(out, this::run);
     out.println();
+    if (restored != null && restored.lacksVolumes()) {
+      out.println("The backup is incomplete: some chosen volumes have only an earlier snapshot, or none.");
+    }
+    if (restored != null && new Systemctl().isRunning()) {
+      ServerVolumes.note(restored);
+    }
     // After the loss of the majority, the other machines may come back, with data that is newer than any backup.
     if (noVolumes || file == null || !new Systemctl().isRunning()) {
       out.println("To restore the local volumes of lost machines, run \"keelson volumes restore --missing\".");
@@ -115,6 +124,7 @@ public final class RestoreCommand implements Callable<Integer> {
       return planner.fromOwnData(allowsOlder);
     }
     try (var backup = planner.open(file, s3.or(planner.backupSettings().targets().s3()))) {
+      restored = backup.manifest();
       return planner.fromBackup(backup, secret(backup, planner), replacesCluster, allowsOutsideFiles);
     }
   }

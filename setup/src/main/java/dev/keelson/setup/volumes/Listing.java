@@ -110,10 +110,11 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
 
   /** The output of {@code keelson volumes backups}. */
   static String text(ClaimBackups backups) {
-    return table(List.of("TIME", "SNAPSHOT", "NODE", "REPOSITORY", "CLAIM", "USED"), backups.records().stream()
-        .flatMap(record -> record.copies().stream().map(copy -> List.of(copy.time(), copy.snapshot(), copy.node(),
-            copy.base() + "/" + record.volume(), backups.isCurrent(record) ? "current" : "deleted",
-            size(requireNonNullElse(copy.usedBytes(), -1L))))));
+    return table(List.of("TIME", "SNAPSHOT", "NODE", "REPOSITORY", "CLAIM", "USED", "STATE"),
+        backups.records().stream().flatMap(record -> record.copies().stream().map(copy -> List.of(copy.time(),
+            copy.snapshot(), copy.node(), copy.base() + "/" + record.volume(),
+            backups.isCurrent(record) ? "current" : "deleted", size(requireNonNullElse(copy.usedBytes(), -1L)),
+            record.audit().lost().contains(copy.snapshot()) ? "Lost" : "Saved"))));
   }
 
   private static String table(List<String> header, Stream<List<String>> body) {

@@ -9,6 +9,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.operations.backup.DiskSpace;
 import dev.keelson.orchestrator.operations.backup.Saver;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
@@ -64,11 +65,11 @@ final class VerifyingTest {
     apply(new Command.Put(Bytes.utf8("/registry/" + key), Bytes.utf8(value), 0, false, false, false));
   }
 
-  private Verifying save() throws IOException, InterruptedException {
+  private Verifying save(String reason) throws IOException, InterruptedException {
     var saver = new Saver(server.files(), () -> new StoreState(store.view(), 1, 1, () -> { }), new DiskSpace(data, 0),
         () -> Instant.EPOCH, _ -> { });
     try (var _ = saver.lock(Duration.ZERO)) {
-      saver.save(server.targets(), "manual", true);
+      saver.save(server.targets(), reason, true);
     }
     return new Verifying(server, Optional.empty(), lines::add);
   }
@@ -79,7 +80,7 @@ final class VerifyingTest {
 
   @Test
   void a_backup_without_volumes_needs_no_cluster_and_its_rehearsal_is_recorded() throws Exception {
-    var verifying = save();
+    var verifying = save("manual");
     verifying.verify(Optional.empty(), true);
     assertTrue(lines.getFirst().contains(" is intact: "), lines::toString);
     assertFalse(isRehearsed());
@@ -93,12 +94,20 @@ final class VerifyingTest {
     put("configmaps/kube-system/keelson-volume-pv", """
         {"metadata": {"labels": {"keelson.dev/volume-backups": "true"}},
          "data": {"record": "{\\"volume\\": \\"pv\\", \\"copies\\": [{}]}"}}""");
-    var verifying = save();
+    var verifying = save("manual");
     var error = assertThrows(UserError.class, () -> verifying.verify(Optional.empty(), true)).toString();
     assertTrue(error.contains("--no-volumes"), error);
     assertThrows(UserError.class, () -> verifying.rehearse(Optional.empty()));
     assertFalse(isRehearsed());
     verifying.verify(Optional.empty(), false);
     assertTrue(lines.contains("Its volumes were not checked."), lines::toString);
+  }
+
+  @Test
+  void an_incomplete_backup_is_no_successful_rehearsal() throws Exception {
+    var verifying = save(Manifest.INCOMPLETE);
+    assertTrue(assertThrows(UserError.class, () -> verifying.rehearse(Optional.empty())).toString()
+        .contains("is incomplete"));
+    assertFalse(isRehearsed());
   }
 }

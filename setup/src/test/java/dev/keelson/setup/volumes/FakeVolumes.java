@@ -50,7 +50,7 @@ public final class FakeVolumes implements Transport {
         """.formatted(name, NodeCredentials.VERIFIABLE, LocalStorage.ROOM, isReady ? "True" : "Unknown")));
     put("nodes", node.tree());
     var used = Stream.of(claims).collect(Collectors.toMap(claim -> "pv-" + claim, _ -> 2048L));
-    inventories.put(name, new Inventory(used, List.of(), List.of(), Map.of())); // as an agent of 0.2.0 does
+    inventories.put(name, new Inventory(used, List.of(), List.of(), Map.of(), false)); // as an agent of 0.2.0 does
     return node;
   }
 

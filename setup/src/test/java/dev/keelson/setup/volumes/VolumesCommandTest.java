@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
+import dev.keelson.orchestrator.operations.restore.volume.RestoredBackup;
 import dev.keelson.orchestrator.operations.restore.volume.Restoring;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.setup.status.Target;
@@ -88,8 +92,10 @@ final class VolumesCommandTest {
 
   @Test
   void plain_restic_gets_the_repository_and_the_password() {
+    new Catalog(api.client).audit("pv-db", _ -> new Audit(List.of("db1"), "", "", 0));
     run("backups shop/db");
-    assertPrinted("REPOSITORY  CLAIM    USED\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  3.0 KiB\n");
+    assertPrinted("USED     STATE\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  3.0 KiB  Saved\n");
+    assertPrinted("1.0 KiB  Lost\n");
     run("password shop/db");
     assertPrinted("\n" + new Catalog(api.client).password("pv-db") + "\n");
   }
@@ -193,6 +199,9 @@ final class VolumesCommandTest {
     assertPrinted("shop/db: node n2 has a copy in " + path + " (4.0 KiB)");
     assertPrinted("keelson volumes restore shop/db --from-copy=" + location + "\"");
     assertNotEquals(0, run("restore shop/db"));
+    assertNotEquals(0, run("restore shop/db --from-copy=" + location));
+    assertPrinted("the release on n1 cannot switch");
+    api.report("n1", Map.of());
     assertEquals(0, run("restore shop/db --from-copy=" + location));
     assertEquals(List.of(new Transfer.Adopt(name)), work());
     assertPrinted("Restored shop/db on n2 from the copy on that node");
@@ -278,5 +287,32 @@ final class VolumesCommandTest {
     api.transfersFail = true;
     assertNotEquals(0, run("restore shop/db"));
     assertPrinted("--allow-older takes the newest that still exists, and --snapshot=db1");
+  }
+
+  /** The backup began at noon of that day, and was taken on the fifth. */
+  private void restoreStore(String reason, int day) {
+    api.node("n1", true);
+    new RestoredBackup(api.client).record(new Manifest("", "", "2027-01-05T00:00:00Z", 1, "", "", reason, "",
+        Instant.parse("2027-01-0" + day + "T12:00:00Z").getEpochSecond()));
+  }
+
+  @Test
+  void a_restored_store_accepts_its_own_snapshot_below_that_of_another_server() throws Exception {
+    new Catalog(api.client).add(api.client.get(PersistentVolume.TYPE, ObjectKey.of("pv-db")), Map.of(),
+        new Copy("db4", "2027-01-04T00:00:00Z", "/mnt", "other", "n1", 1 << 30, false));
+    restoreStore("manual", 2);
+    restoreMissing(false);
+    assertEquals(List.of(restore("pv-db", "db4", "db3")), work());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"interim", "incomplete"})
+  void a_volume_that_the_restored_backup_lacks_needs_consent_to_older_data(String reason) throws Exception {
+    restoreStore(reason, 3);
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    assertPrinted("is incomplete, and has only the earlier snapshot of 2027-01-03T00:00:00Z");
+    restoreStore(reason, 2);
+    restoreMissing(false);
+    assertEquals(List.of(restore("pv-db", "db3")), work());
   }
 }

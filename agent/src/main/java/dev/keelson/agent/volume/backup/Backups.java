@@ -105,6 +105,8 @@ public final class Backups {
   private Map<String, String> save(Job job, List<VolumeBackup> backups, Consumer<String> progress)
       throws IOException, InterruptedException {
     var warnings = new TreeSet<String>();
+    var results = new LinkedHashMap<String, String>();
+    var base = job.repository().base();
     var volumes = homes.directory();
     Files.createDirectories(settings.state());
     var fileSystems = new ArrayList<>(List.of(settings.state(), volumes, volumes.resolveSibling(".")));
@@ -114,13 +116,16 @@ public final class Backups {
       fileSystems.add(data);
       var cgroups = pause.cgroups(item.volume());
       backups.add(new VolumeBackup(item, data, restic, clones, Changes.begin(data, cgroups), progress));
-      backups.getLast().beforePause(mounts, job.repository().base(), warnings::add);
+      backups.getLast().beforePause(mounts, base, warnings::add);
       if (restic.directory().isPresent()) {
-        mounts.remember(job.repository().base());
-      }
-      if (restic.directory().isPresent() && device(restic.directory().get()).equals(device(volumes))) {
-        warnings.add(job.repository().base() + " is on the same file system as the volumes; copy it to another machine,"
-            + " or use a shared mount or S3");
+        mounts.remember(base);
+        var point = RepositoryMounts.mountPoint(base);
+        if (device(restic.directory().get()).equals(device(volumes))) {
+          warnings.add(base + " is on the same file system as the volumes; copy it to another machine, or use a shared"
+              + " mount or S3");
+        } else if (point.getNameCount() > 0) {
+          results.put("mountPoint", point.toString());
+        }
       }
     }
     progress.accept("pausing the pods");
@@ -129,7 +134,6 @@ public final class Backups {
         backup.duringPause();
       }
     });
-    var results = new LinkedHashMap<String, String>();
     for (var backup : backups) {
       var snapshot = backup.afterPause();
       results.put(backup.volume(), snapshot.id());

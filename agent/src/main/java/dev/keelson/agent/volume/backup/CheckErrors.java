@@ -15,7 +15,7 @@ final class CheckErrors {
   private static final Pattern WRONG_INDEX =
       Pattern.compile("pack \\w+: (does not exist|unexpected file size)|error loading index|failed to download");
   private static final Pattern OF_SNAPSHOTS = Pattern.compile("not found in (index|repository)|<snapshot/");
-  /** They become arguments of a command. */
+  /** Bounds the time of one repair; the next check finds the rest. */
   private static final int PACKS_MAX = 1_000;
 
   private final Set<String> corruptPacks = new TreeSet<>();

@@ -1,8 +1,10 @@
 package dev.keelson.agent.volume.backup;
 
+import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.Mount;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.data.Handling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,21 +18,41 @@ import java.util.stream.Stream;
  * would go to the disk below, and be hidden by the next mount.
  */
 record RepositoryMounts(Path file) {
+  /** A file in the directory which says that it is meant to be on the node's own disk. */
+  private static final String LOCAL = ".local";
+
   /** The content of the file. */
   record Known(Map<String, String> mountPoints) {}
 
-  /** Throws if the last backup to that directory went to a file system that is not mounted now. */
-  void require(String base) throws IOException {
+  /**
+   * Throws if the last backup to that directory went to a file system that is not mounted now.
+   *
+   * @param ofOthers see {@link Handling#mount}; it counts until this node has repositories there
+   */
+  void require(String base, String ofOthers) throws IOException {
     var point = read().get(base);
     if (point != null && !point.equals("/") && mountPoints().noneMatch(Path.of(point)::equals)) {
       throw new IOException("the disk of " + base + " is not mounted at " + point + "; mount it, or delete " + file
           + " on the node to back up without it");
     }
+    if (point == null && !ofOthers.isEmpty() && !mountPoint(base).startsWith(ofOthers) && !isUsedLocally(base)) {
+      throw new IOException(base + " is a mount on other nodes, but nothing is mounted at " + ofOthers + " here; mount"
+          + " it, or create the file " + base + "/" + LOCAL + " to back up to this node's own disk");
+    }
+  }
+
+  private static boolean isUsedLocally(String base) throws IOException {
+    return Files.exists(Path.of(base, LOCAL))
+        || OwnedFiles.entries(Path.of(base)).stream().anyMatch(entry -> Files.exists(entry.resolve("config")));
+  }
+
+  static Path mountPoint(String base) throws IOException {
+    return mountPoints().filter(Path.of(base).toRealPath()::startsWith)
+        .max(Comparator.comparingInt(Path::getNameCount)).orElse(Path.of("/"));
   }
 
   void remember(String base) throws IOException {
-    var point = mountPoints().filter(Path.of(base).toRealPath()::startsWith)
-        .max(Comparator.comparingInt(Path::getNameCount)).map(Path::toString).orElse("/");
+    var point = mountPoint(base).toString();
     var known = new TreeMap<>(read());
     if (!point.equals(known.put(base, point))) {
       AtomicFile.writePublic(file, RecordJson.write(new Known(known)).toString());

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Runs restic, in a jail, on the repository of one volume. */
@@ -35,6 +36,8 @@ final class Restic {
   private static final int CONNECT_SECONDS = 60;
   private static final Pattern PERCENT = Pattern.compile("\\] +(\\d+)\\.\\d+%");
   private static final int KIB = 1_024;
+  /** A repair copies its packs, of about 16 MiB each, into the jail's memory. */
+  private static final int PACKS_AT_ONCE = 4;
 
   private final Jail jail;
   private final Path work;
@@ -208,8 +211,13 @@ final class Restic {
 
   /** Returns whether it worked, which it does since 0.17. */
   boolean repairPacks(List<String> ids) throws IOException, InterruptedException {
-    var arguments = Stream.concat(Stream.of("repair", "packs"), ids.stream()).toList();
-    return write(List.of(), arguments, Optional.empty(), _ -> { }).code() == 0;
+    for (var batch : ids.stream().gather(Gatherers.windowFixed(PACKS_AT_ONCE)).toList()) {
+      var arguments = Stream.concat(Stream.of("repair", "packs"), batch.stream()).toList();
+      if (write(List.of(), arguments, Optional.empty(), _ -> { }).code() != 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Also works on a disk that is nearly full, because pruning is the way to get room. */

@@ -40,7 +40,7 @@ final class VolumeBackup {
       throws IOException, InterruptedException {
     var present = restic.existing(item.snapshots());
     if (present.orElse(List.of()).isEmpty()) {
-      mounts.require(base);
+      mounts.require(base, item.handling().mount());
     }
     pass("backing up ", data, present.isPresent() ? parent(present.get(), warn) : create(warn));
     clonable = clones.arePossible(data);
@@ -104,7 +104,8 @@ final class VolumeBackup {
     var attempt = item.handling().attempt();
     var saved = good.isEmpty() || attempt.isEmpty() ? snapshots.stream().map(Restic.Snapshot::id).toList()
         : restic.of(attempt);
-    var kept = Stream.concat(good.stream(), item.handling().kept().stream()).toList();
+    var kept = Stream.of(good, item.handling().kept(), item.handling().elsewhere()).flatMap(Collection::stream)
+        .toList();
     restic.forget(saved.stream().filter(id -> kept.stream().noneMatch(id::startsWith)).toList(), false);
   }
 

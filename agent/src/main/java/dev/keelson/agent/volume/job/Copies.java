@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 record Copies(Homes homes, Surroundings node) {
   private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
   private static final String REPLACED = ".replaced";
-  /** Has a file for each volume that has left, with the name of the node that got it. */
+  /** Has a file for each volume that has left and still exists, with the name of the node that got it. */
   private static final String MOVED = ".moved";
 
   Path path(Spare spare) {
@@ -118,7 +118,15 @@ record Copies(Homes homes, Surroundings node) {
     } else if (!hasHome(spare.volume())) {
       throw new IOException("the new copy " + copy + " is missing; use \"keelson volumes restore\"");
     }
-    Files.deleteIfExists(homes.directory().resolve(MOVED, spare.volume()));
+    forgetMove(spare.volume());
+  }
+
+  boolean hasMoved(String volume) {
+    return Files.exists(homes.directory().resolve(MOVED, volume));
+  }
+
+  void forgetMove(String volume) throws IOException {
+    Files.deleteIfExists(homes.directory().resolve(MOVED, volume));
   }
 
   void cleanUp(String volume, CleanupPlan plan) throws IOException, InterruptedException {

@@ -56,11 +56,13 @@ final class JobRules {
         .contains(job.kind());
   }
 
-  /** SEND_LAST does not wait for the disk, because its pods are stopped. */
+  /** The steps during which pods are stopped wait neither for the disk nor for work on a repository. */
   static Set<String> locks(Job job) {
+    if (Set.of(Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE).contains(job.kind())) {
+      return Set.of(DISK);
+    }
     var names = new HashSet<>(job.items().stream().map(Item::volume).toList());
-    if (Set.of(Job.Kind.BACKUP, Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE, Job.Kind.RESTORE, Job.Kind.SEND)
-        .contains(job.kind())) {
+    if (Set.of(Job.Kind.BACKUP, Job.Kind.RESTORE, Job.Kind.SEND).contains(job.kind())) {
       names.add(DISK);
     }
     return names;

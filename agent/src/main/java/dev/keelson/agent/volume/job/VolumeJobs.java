@@ -62,6 +62,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
       throws IOException {
     var jobs = new VolumeJobs(node, homes, backups, bandwidth, clock);
     jobs.copies.spares().forEach(spare -> jobs.cleanups.add(spare.volume()));
+    jobs.copies.movedTo().keySet().forEach(jobs.cleanups::add);
     jobs.cleaner.start();
     return jobs;
   }
@@ -178,6 +179,9 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
 
   /** Looks before it takes the lock, which a backup can hold for hours. */
   private void cleanUpIfNeeded(String volume) throws IOException, InterruptedException {
+    if (copies.hasMoved(volume) && read(volume).isEmpty()) {
+      copies.forgetMove(volume);
+    }
     if (!copies.hasHome(volume) && !hasSpares(volume)) {
       return;
     }

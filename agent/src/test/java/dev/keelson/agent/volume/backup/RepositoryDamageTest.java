@@ -149,7 +149,7 @@ final class RepositoryDamageTest {
     var ofAnotherHistory = backup(keeping("other"));
     var catalogued = backup(keeping("mine"));
     backup(keeping("mine", catalogued), catalogued); // its server is killed
-    var last = backup(keeping("mine", catalogued), catalogued);
+    var last = backup(new Handling(List.of(), "mine", "", true, List.of(catalogued), ""));
     assertEquals(3, snapshots());
     assertEquals(3, check(Job.Kind.CHECK, Handling.NONE, last, catalogued, ofAnotherHistory).intact().size());
   }
@@ -164,5 +164,19 @@ final class RepositoryDamageTest {
     inRepository(DATA + HIT);
     assertEquals(List.of(), check(Job.Kind.REHEARSE, Handling.NONE, id).intact());
     assertFalse(Files.exists(node.root.resolve("state/rehearsal")));
+  }
+
+  @Test
+  void a_nodes_first_backup_needs_the_mount_of_the_others_or_a_mark() throws Exception {
+    Tools.HERE.run("mount", "-t", "tmpfs", "-o", "size=1G", "tmpfs", node.base.toString());
+    var mount = backups.backup(job(Job.Kind.BACKUP, Handling.NONE), _ -> { }).getOrDefault("mountPoint", "");
+    Tools.HERE.run("umount", node.base.toString());
+    Files.delete(node.root.resolve("state/mounts.json"));
+    var shared = new Handling(List.of(), "", "", true, List.of(), mount);
+    fails("nothing is mounted at " + node.base, () -> backup(shared));
+    assertEquals(List.of(), OwnedFiles.entries(node.base));
+    Files.createFile(node.base.resolve(".local"));
+    backup(shared);
+    assertEquals(1, snapshots());
   }
 }

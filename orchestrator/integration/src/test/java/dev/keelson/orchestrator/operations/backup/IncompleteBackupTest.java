@@ -62,9 +62,14 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Override
-  public Pruned prune(VolumeSettings settings, Series series) {
+  public Checked check(VolumeSettings settings, Series series) {
+    return new Checked(loss, List.of());
+  }
+
+  @Override
+  public int prune(VolumeSettings settings, Series series, Checked checked) {
     retainedTimes = series.retained().stream().map(Moment::time).toList();
-    return new Pruned(0, loss);
+    return 0;
   }
 
   @AfterEach
@@ -166,13 +171,20 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Test
-  void a_lost_snapshot_fails_the_backup_and_the_retry_copies_everything_again() throws Exception {
-    loss = Optional.of("shop/db: snapshot 1 cannot be restored");
+  void a_backup_that_finds_a_lost_snapshot_is_not_good_and_replaces_none() throws Exception {
     tickAfter(Duration.ZERO);
+    tickAfter(INTERVAL);
+    var good = schedule.lastGood();
+    loss = Optional.of("shop/db: snapshot 1 cannot be restored");
+    assertEquals(3, tickAfter(INTERVAL).size());
     assertTrue(schedule.failure().orElseThrow().message().startsWith(loss.orElseThrow()));
+    tickAfter(RETRY);
+    assertEquals(3, tickAfter(RETRY).size()); // retries do not fill the disk
+    assertEquals(good, schedule.lastGood());
+    assertTrue(Files.exists(Path.of(good.orElseThrow().file())));
     loss = Optional.empty();
-    assertEquals(List.of("scheduled", "scheduled"), tickAfter(RETRY));
-    assertEquals(server.now.minus(RETRY), reusedSince);
+    assertEquals(2, tickAfter(RETRY).size());
+    assertEquals(reusedSince.getEpochSecond(), schedule.lastGood().orElseThrow().manifest().volumesSince());
     assertEquals(Optional.empty(), schedule.failure());
   }
 

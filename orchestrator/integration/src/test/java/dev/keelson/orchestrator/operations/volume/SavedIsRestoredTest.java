@@ -9,7 +9,9 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.backup.volume.Checker;
 import dev.keelson.orchestrator.operations.backup.volume.Copier;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.backup.volume.Pruner;
@@ -280,16 +282,22 @@ final class SavedIsRestoredTest {
     var existing = CLAIMS.stream().map(this::volume).collect(Collectors.toSet());
     retained.add(new StoreBackup(new Moment(now, catalog.revision()), cluster.saveStore(),
         new SavedVolumes(catalog.all(), existing, Optional.empty()), ledger.copy()));
-    var expired = retained.size() > KEEP ? List.of(retained.removeFirst().moment()) : List.<Moment>of();
-    var series =
-        new VolumeBackups.Series(owner, retained.stream().map(StoreBackup::moment).toList(), expired, Duration.ZERO);
     var restorable = restorableVolumes();
-    var loss = new Pruner(cluster.client, SETTINGS, series, log::add).run().loss();
+    var checked = new Checker(cluster.client, SETTINGS, series(), log::add).run();
+    var loss = checked.loss();
+    if (retained.size() > KEEP) {
+      retained.removeFirst();
+    }
+    var _ = new Pruner(cluster.client, SETTINGS, series(), log::add).run(checked);
     assertEquals(restorable, restorableVolumes(), "volumes that have a good snapshot, after pruning");
     var failure = lacking.or(() -> loss);
     if (failure.isPresent()) {
       throw new UserError(failure.get());
     }
+  }
+
+  private VolumeBackups.Series series() {
+    return new VolumeBackups.Series(owner, retained.stream().map(StoreBackup::moment).toList(), Duration.ZERO);
   }
 
   private void noteSaved(String line) {
@@ -319,8 +327,10 @@ final class SavedIsRestoredTest {
     var backup = retained.getLast();
     var needed = backup.ledger().newest().stream().filter(entry -> backup.volumes().existing().contains(entry.volume()))
         .toList();
+    var manifest =
+        new Manifest("", "", backup.moment().time().toString(), backup.moment().revision(), "", "", "", "", 0);
     if (run("backup verify", () -> new Verifier(cluster.client, new S3Flags(), SETTINGS.timeout(), log::add)
-        .run(backup.volumes(), Verifier.Depth.READ))) {
+        .run(manifest, backup.volumes(), Verifier.Depth.READ))) {
       needed.forEach(entry -> assertTrue(isRestorable(entry), "verified, but cannot restore " + entry));
     } else {
       isLossUnreported = false;

@@ -30,8 +30,12 @@ public record RestoreNotice(ApiClient client) {
 
   /** Whether the cluster was restored after it has returned this resource version. */
   public boolean isRestoredSince(String version) {
-    return version.matches("\\d{1,18}")
-        && NumberInput.parseAsLong(map().entries().getOrZero(REVISION), 0) > Long.parseLong(version);
+    return version.matches("\\d{1,18}") && revision() > Long.parseLong(version);
+  }
+
+  /** The first revision after the last restore; 0 if there was none. */
+  public long revision() {
+    return NumberInput.parseAsLong(map().entries().getOrZero(REVISION), 0);
   }
 
   /** Whether no agent has reported for the node since a restore, so that another machine may take its name. */

@@ -9,11 +9,22 @@ import java.util.List;
  * @param problem what {@code keelson status} reports, until the next snapshot or the next check without a finding
  * @param reread see {@link Verdict#reread}
  * @param round how many scheduled checks there have been, which determines the part of the data that the next reads
+ * @param unchecked why the last check had no result; empty if it had one
+ * @param awaitsUpgrade whether that is only because an agent is of a release without checks
  */
-public record Audit(List<String> lost, String problem, String reread, long round) {
+public record Audit(List<String> lost, String problem, String reread, long round, String unchecked,
+    boolean awaitsUpgrade) {
   public static final Audit NONE = new Audit(List.of(), "", "", 0);
 
+  public Audit(List<String> lost, String problem, String reread, long round) {
+    this(lost, problem, reread, round, "", false);
+  }
+
   public Audit withoutProblem() {
-    return new Audit(lost, "", reread, round);
+    return new Audit(lost, "", reread, round, unchecked, awaitsUpgrade);
+  }
+
+  public Audit notChecked(String cause, boolean isOutdated) {
+    return new Audit(lost, problem, reread, round, cause, isOutdated);
   }
 }

@@ -12,9 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param pinned whether it belongs to a named backup, which retention keeps
  * @param revision of the store just before the copy was catalogued; 0 if it is unknown
  * @param usedBytes the size of its files; null if the agent or server was of 0.2.0
+ * @param mount see {@link Handling#mount}
  */
 public record Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned,
-    long revision, @Nullable Long usedBytes) {
+    long revision, @Nullable Long usedBytes, String mount) {
+  public Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned,
+      long revision, @Nullable Long usedBytes) {
+    this(snapshot, time, base, server, node, bytes, pinned, revision, usedBytes, "");
+  }
+
   public Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned) {
     this(snapshot, time, base, server, node, bytes, pinned, 0, null);
   }

@@ -9,9 +9,17 @@ import java.util.List;
  * @param attempt marks the snapshots of a backup; others with this mark that are not kept are left by killed backups
  * @param read the part of the data to read, as {@code N/TOTAL} with at most 256 parts; empty for none
  * @param repair whether a check may repair the repository
+ * @param elsewhere catalogued under another location, which may have been this repository's; they must stay too
+ * @param mount the mount point of the directory of repositories on a node that has written there; empty if that
+ *     directory was on the root's or the volumes' file system
  */
-public record Handling(List<String> kept, String attempt, String read, boolean repair) {
+public record Handling(List<String> kept, String attempt, String read, boolean repair, List<String> elsewhere,
+    String mount) {
   public static final Handling NONE = new Handling(List.of(), "", "", false);
   public static final String ALL_DATA = "1/1";
   public static final int PARTS_MAX = 256;
+
+  public Handling(List<String> kept, String attempt, String read, boolean repair) {
+    this(kept, attempt, read, repair, List.of(), "");
+  }
 }

@@ -8,8 +8,8 @@ import java.util.Map;
  * An agent's response to a {@link Job}.
  *
  * @param message the progress or the error
- * @param results the snapshot or path of each volume, and {@code VOLUME.bytes}, {@code pauseMillis} and
- *     {@code warning}
+ * @param results the snapshot or path of each volume, and {@code VOLUME.bytes}, {@code pauseMillis},
+ *     {@code mountPoint} and {@code warning}
  */
 public record JobState(State state, String message, Map<String, String> results) {
   /** A queued job counts as running. */

@@ -15,8 +15,6 @@ import java.util.Optional;
  * @param failing whether the last attempt has failed
  */
 record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> lastGood, boolean failing) {
-  static final String INCOMPLETE = "incomplete";
-
   /** What the backup does about volumes. */
   enum Volumes { NONE_CHOSEN, SKIPPED, INCLUDED }
 
@@ -84,7 +82,7 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
     return earlier.filter(last -> Duration.between(last.backup().manifest().taken(), now).abs().compareTo(reuse) < 0)
         .<Step>map(last -> last.distributed() ? new Fail(incomplete(last.backup().file(), coverage.claims()), false)
             : new Distribute(last.backup(), coverage))
-        .orElse(new SaveStore(INCOMPLETE, coverage));
+        .orElse(new SaveStore(Manifest.INCOMPLETE, coverage));
   }
 
   static Step afterDistribution(Distribute step, Distribution outcome) {

@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.operations.backup.destination.Retention;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
-import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups.Pruned;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups.Checked;
 import dev.keelson.orchestrator.operations.shared.Records;
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,13 +121,14 @@ public final class Saver {
   }
 
   private Saved run(SavePlan plan, Step first, Order order) throws InterruptedException {
+    var began = first instanceof SavePlan.CopyVolumes copying ? copying.since().time() : Instant.EPOCH;
     for (var step = first; ; ) {
       try {
         switch (step) {
           case SavePlan.CopyVolumes(var since) -> step = plan.afterVolumes(copyVolumes(order, since),
               reusableIncomplete(order.targets()), writer.clock().instant());
           case SavePlan.SaveStore(var reason, var coverage) ->
-              step = new SavePlan.Distribute(record(saveStore(order.targets(), reason), coverage), coverage);
+              step = new SavePlan.Distribute(saveStore(order.targets(), reason, began), coverage);
           case SavePlan.Distribute due -> step = SavePlan.afterDistribution(due, distribute(order, due));
           case SavePlan.Succeed(var backup, var endsFailure) -> {
             if (endsFailure && order.asConfigured()) {
@@ -159,7 +161,7 @@ public final class Saver {
     var targets = order.targets();
     var _ = writer.files().requireSecret();
     state.requireDisk(targets.directory().directory());
-    return copy(targets, owner(targets), since, order.interval(), () -> saveInterim(targets));
+    return copy(targets, owner(targets), since, order.interval(), () -> saveInterim(targets, since.time()));
   }
 
   private Optional<String> copy(BackupFlags targets, String owner, Moment since, Duration interval,
@@ -188,83 +190,139 @@ public final class Saver {
     return writer.fingerprint(targets);
   }
 
-  private Good saveStore(BackupFlags targets, String reason) throws IOException, InterruptedException {
+  private Good saveStore(BackupFlags targets, String reason, Instant since) throws IOException, InterruptedException {
     var secret = writer.files().requireSecret();
     var contents = writer.files().contents();
     var fingerprint = writer.fingerprint(targets, secret, contents);
     var directory = targets.directory().directory();
     state.requireDisk(directory);
-    var saved = writer.write(directory, secret, contents, reason, (draft, name) -> draft.keepAs(name).toString());
+    var saved =
+        writer.write(directory, secret, contents, reason, since, (draft, name) -> draft.keepAs(name).toString());
     state.record(BackupDisk.of(directory));
     return new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint);
   }
 
-  private Good record(Good backup, SavePlan.Coverage coverage) throws IOException {
-    switch (coverage) {
-      case SavePlan.Complete _ -> state.record(backup);
-      case SavePlan.Lacking _ -> state.record(new Incomplete(backup, false));
-      case SavePlan.StoreOnly _ -> { }
-    }
-    return backup;
-  }
-
   /** Saves and uploads the store while volumes take long. The caller does not hold the store's lock. */
   void saveInterim(BackupFlags targets) throws InterruptedException {
+    saveInterim(targets, Instant.EPOCH);
+  }
+
+  private void saveInterim(BackupFlags targets, Instant since) throws InterruptedException {
     try (Closeable _ = locks::leaveStore) {
       locks.enterStore();
-      var backup = saveStore(targets, Retention.INTERIM);
+      var backup = saveStore(targets, Manifest.INTERIM, since);
       writer.progress().accept("The volumes take long, so the store was saved meanwhile in " + backup.file());
-      var _ = uploadAndPrune(targets, backup.manifest());
+      try {
+        upload(targets, backup.manifest());
+        pruneBucket(targets, backup.manifest());
+      } finally {
+        pruneDirectory(targets, backup.manifest());
+      }
     } catch (IOException | UserError failed) {
       writer.progress().accept("Failed to save the store while the volumes take long: " + Causes.of(failed));
     }
   }
 
+  /** A backup counts as good, and replaces older ones, only after its volumes were checked. */
   private SavePlan.Distribution distribute(Order order, SavePlan.Distribute step) throws InterruptedException {
     var manifest = step.backup().manifest();
+    var loss = Optional.<SavePlan.Distribution>empty();
     try {
-      var loss = pruneVolumes(order, manifest, uploadAndPrune(order.targets(), manifest)).loss();
-      if (step.coverage() instanceof SavePlan.Lacking) {
+      var checked = uploadAndCheck(order, step);
+      loss = checked.loss().map(SavePlan.FoundLoss::new);
+      if (loss.isEmpty()) {
+        record(step, false);
+      } else if (step.coverage() instanceof SavePlan.Complete) {
         state.record(new Incomplete(step.backup(), true));
       }
-      return loss.<SavePlan.Distribution>map(SavePlan.FoundLoss::new).orElse(new SavePlan.Distributed());
+      // Retries that each find a loss must not fill the disk. The last good backup stays in any case.
+      if (loss.isEmpty() || state.failure().isPresent()) {
+        pruneDirectory(order.targets(), manifest);
+        pruneBucket(order.targets(), manifest);
+        var _ = pruneVolumes(order, manifest, checked);
+      }
+      if (step.coverage() instanceof SavePlan.Lacking) {
+        record(step, true);
+      }
+      return loss.orElse(new SavePlan.Distributed());
     } catch (IOException | RuntimeException failed) {
-      return new SavePlan.NotDistributed(Causes.of(failed));
+      return loss.orElse(new SavePlan.NotDistributed(Causes.of(failed)));
     }
   }
 
-  /** Returns the backups that it has deleted. */
-  private List<Moment> uploadAndPrune(BackupFlags targets, Manifest manifest) throws IOException {
+  private Checked uploadAndCheck(Order order, SavePlan.Distribute step) throws IOException, InterruptedException {
+    var manifest = step.backup().manifest();
+    try {
+      upload(order.targets(), manifest);
+      return checkVolumes(order, manifest);
+    } catch (IOException | RuntimeException failed) {
+      // The schedule repeats only this step, and the directory must not fill up while the bucket is unreachable.
+      record(step, false);
+      pruneDirectory(order.targets(), manifest);
+      throw failed;
+    }
+  }
+
+  private void record(SavePlan.Distribute step, boolean isDistributed) throws IOException {
+    switch (step.coverage()) {
+      case SavePlan.Complete _ -> state.record(step.backup());
+      case SavePlan.Lacking _ -> state.record(new Incomplete(step.backup(), isDistributed));
+      case SavePlan.StoreOnly _ -> { }
+    }
+  }
+
+  private void upload(BackupFlags targets, Manifest manifest) throws IOException {
     var name = BackupNames.of(manifest);
-    var directory = targets.directory();
-    var deleted = new ArrayList<>(prune(directory, manifest, targets.keep(), Optional.of(name)));
-    var bucket = targets.bucket(directory.directory());
+    var directory = targets.directory().directory();
+    var bucket = targets.bucket(directory);
     if (bucket.isPresent()) {
-      bucket.get().upload(directory.directory().resolve(name), name);
+      bucket.get().upload(directory.resolve(name), name);
       writer.progress().accept("Uploaded and read back " + bucket.get().location(name));
-      deleted.addAll(prune(bucket.get(), manifest, targets.keep(), Optional.of(name)));
     }
-    return deleted;
   }
 
-  private Pruned pruneVolumes(Order order, Manifest own, List<Moment> expired)
-      throws IOException, InterruptedException {
+  private void pruneDirectory(BackupFlags targets, Manifest verified) throws IOException {
+    var _ = prune(targets.directory(), verified, targets.keep(), Optional.of(BackupNames.of(verified)));
+  }
+
+  private void pruneBucket(BackupFlags targets, Manifest verified) throws IOException {
+    var bucket = targets.bucket(targets.directory().directory());
+    if (bucket.isPresent()) {
+      var _ = prune(bucket.get(), verified, targets.keep(), Optional.of(BackupNames.of(verified)));
+    }
+  }
+
+  private Checked checkVolumes(Order order, Manifest own) throws IOException, InterruptedException {
+    var series = series(order, own);
+    return series.isEmpty() ? Checked.NOTHING : afterBackup(order)
+        .await(() -> volumes.orElseThrow().check(order.targets().volumes().orElseThrow(), series.get()));
+  }
+
+  private int pruneVolumes(Order order, Manifest own, Checked checked) throws IOException, InterruptedException {
+    var series = series(order, own);
+    return series.isEmpty() ? 0 : afterBackup(order)
+        .await(() -> volumes.orElseThrow().prune(order.targets().volumes().orElseThrow(), series.get(), checked));
+  }
+
+  private Meanwhile afterBackup(Order order) {
+    return Meanwhile.afterBackup(locks, order.interval(), () -> saveInterim(order.targets()));
+  }
+
+  /** Empty if the volumes are to be left alone. */
+  private Optional<VolumeBackups.Series> series(Order order, Manifest own) throws IOException {
     var targets = order.targets();
-    var settings = targets.volumes();
-    if (volumes.isEmpty() || settings.isEmpty()) {
-      return Pruned.NOTHING;
+    if (volumes.isEmpty() || targets.volumes().isEmpty()) {
+      return Optional.empty();
     }
     var retained = new ArrayList<>(new Retention(targets.directory(), own).moments());
     if (retained.isEmpty()) { // the disk may not be mounted
-      return Pruned.NOTHING;
+      return Optional.empty();
     }
     var bucket = targets.bucket(targets.directory().directory());
     if (bucket.isPresent()) {
       retained.addAll(new Retention(bucket.get(), own).moments());
     }
-    var series = new VolumeBackups.Series(owner(targets), retained, expired, order.interval());
-    return Meanwhile.afterBackup(locks, order.interval(), () -> saveInterim(targets))
-        .await(() -> volumes.get().prune(settings.get(), series));
+    return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval()));
   }
 
   /** Saves a backup that retention leaves alone. {@code location} is a file, a directory or an {@code s3://} URL. */
@@ -293,11 +351,13 @@ public final class Saver {
   private Saved writeNamed(Path directory, BackupFlags targets, StoreWriter.Keeper keeper)
       throws IOException, InterruptedException {
     var secret = writer.files().requireSecret();
+    boolean copies = volumes.isPresent() && targets.volumes().isPresent();
+    var began = copies ? writer.clock().instant() : Instant.EPOCH;
     // The schedule, if there is one, saves the store meanwhile.
-    var lacking = volumes.isEmpty() || targets.volumes().isEmpty() ? Optional.<String>empty()
-        : copy(targets, VolumeBackups.PINNED, Moment.END, Duration.ZERO, () -> { });
+    var lacking = copies ? copy(targets, VolumeBackups.PINNED, Moment.END, Duration.ZERO, () -> { })
+        : Optional.<String>empty();
     var saved = writer.write(directory, secret, writer.files().contents(),
-        lacking.isEmpty() ? "manual" : SavePlan.INCOMPLETE, keeper);
+        lacking.isEmpty() ? "manual" : Manifest.INCOMPLETE, began, keeper);
     if (lacking.isPresent()) {
       throw new UserError(SavePlan.incomplete(saved.location(), lacking.get()));
     }
@@ -310,24 +370,24 @@ public final class Saver {
     if (own.isEmpty()) {
       return 0;
     }
-    var deleted = new ArrayList<>(prune(targets.directory(), own.get(), targets.keep(), Optional.empty()));
+    var order = new Order(targets, false, Duration.ZERO);
+    var checked = checkVolumes(order, own.get());
+    if (checked.loss().isPresent()) {
+      throw new UserError(checked.loss().get() + " (take another backup)");
+    }
+    int deleted = prune(targets.directory(), own.get(), targets.keep(), Optional.empty());
     var bucket = targets.bucket(scratch);
     if (bucket.isPresent()) {
-      deleted.addAll(prune(bucket.get(), own.get(), targets.keep(), Optional.empty()));
+      deleted += prune(bucket.get(), own.get(), targets.keep(), Optional.empty());
     }
-    var pruned = pruneVolumes(new Order(targets, false, Duration.ZERO), own.get(), deleted);
-    if (pruned.loss().isPresent()) {
-      throw new UserError(pruned.loss().get() + " (take another backup)");
-    }
-    return deleted.size() + pruned.deleted();
+    return deleted + pruneVolumes(order, own.get(), checked);
   }
 
-  private List<Moment> prune(BackupTarget target, Manifest own, int keep, Optional<String> verified)
-      throws IOException {
+  private int prune(BackupTarget target, Manifest own, int keep, Optional<String> verified) throws IOException {
     var deleted = new Retention(target, own)
         .prune(keep, verified, state.lastGood().map(good -> BackupNames.of(good.manifest())));
     deleted.forEach(backup -> writer.progress().accept("Deleted " + target.location(BackupNames.of(backup))));
-    return deleted.stream().map(Moment::of).toList();
+    return deleted.size();
   }
 
   private static UserError exists(String location) {

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.operations.status;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
@@ -18,7 +20,7 @@ import java.util.stream.Collectors;
 public final class VolumeFindings implements Topic {
   private static final int LINES_MAX = 5;
 
-  /** Adds the volumes that have a claim. */
+  /** Adds the volumes that have a claim, and the findings in all repositories. */
   public static void add(Report report, List<PersistentVolume> volumes, List<BackupRecord> catalog) {
     var times = new HashMap<String, Instant>();
     catalog.forEach(backups -> newest(backups).ifPresent(time -> times.put(backups.volume(), time)));
@@ -30,7 +32,7 @@ public final class VolumeFindings implements Topic {
         var claim = volume.spec().claimRef();
         var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())
             .put("node", node.get());
-        var problem = problems.getOrDefault(volume.name(), "");
+        var problem = requireNonNullElse(problems.remove(volume.name()), "");
         if (!problem.isEmpty()) {
           entry.put("backupError", problem);
           report.problem(Health.DEGRADED, "A backup of the claim " + claim.namespace() + "/" + claim.name()
@@ -43,6 +45,23 @@ public final class VolumeFindings implements Topic {
         }
       }
     }
+    for (var backups : catalog) {
+      if (!problems.getOrDefault(backups.volume(), "").isEmpty()) {
+        // No later backup replaces it, so the cluster would stay degraded.
+        report.list("volumeWarnings").add("The last backup of the deleted claim " + backups.namespace() + "/"
+            + backups.claim() + " is lost: " + backups.audit().problem() + ".");
+      }
+    }
+    unchecked(catalog, false).ifPresent(text -> report.problem(Health.DEGRADED, text));
+    unchecked(catalog, true).ifPresent(text -> report.list("volumeWarnings").add(text));
+  }
+
+  private static Optional<String> unchecked(List<BackupRecord> catalog, boolean awaitsUpgrade) {
+    var found = catalog.stream()
+        .filter(each -> !each.audit().unchecked().isEmpty() && each.audit().awaitsUpgrade() == awaitsUpgrade).toList();
+    return found.stream().findFirst().map(first -> "The backups of the claim " + first.namespace() + "/" + first.claim()
+        + (found.size() > 1 ? " and " + (found.size() - 1) + " more" : "") + " were not checked, and old ones stay: "
+        + first.audit().unchecked() + ".");
   }
 
   public static Optional<Instant> newest(BackupRecord backups) {
@@ -73,10 +92,12 @@ public final class VolumeFindings implements Topic {
         .sorted(Comparator.comparingLong((JsonNode volume) -> -volume.path("ageSeconds").asLong(Long.MAX_VALUE))
             .thenComparing(volume -> volume.path("claim").asText())).toList();
     int more = volumes.size() - LINES_MAX;
-    return volumes.isEmpty() ? Optional.empty() : Optional.of(
+    var warnings = report.path("volumeWarnings").valueStream().limit(LINES_MAX).map(text -> "\n  " + text.asText())
+        .collect(Collectors.joining());
+    return volumes.isEmpty() && warnings.isEmpty() ? Optional.empty() : Optional.of(
         volumes.stream().filter(volume -> volume.has("ageSeconds")).count() + " of " + volumes.size() + " have a backup"
             + volumes.stream().limit(LINES_MAX).map(VolumeFindings::line).collect(Collectors.joining())
-            + (more > 0 ? "\n  ... and " + more + " more; \"keelson volumes\" lists all" : ""));
+            + (more > 0 ? "\n  ... and " + more + " more; \"keelson volumes\" lists all" : "") + warnings);
   }
 
   private static String line(JsonNode volume) {

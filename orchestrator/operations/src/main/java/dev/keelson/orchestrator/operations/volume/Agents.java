@@ -130,6 +130,15 @@ public record Agents(RestClient client) {
     return call(node, () -> RecordJson.read(client.read(path(node)), Inventory.class));
   }
 
+  /** Whether the agent says that it is of 0.2.0 or earlier. False if it does not respond. */
+  public boolean lacksChecks(String node) throws InterruptedException {
+    try {
+      return !inventory(node).adoptsAndChecks();
+    } catch (IOException failed) {
+      return failed instanceof Outdated;
+    }
+  }
+
   /** Starts the job unless the agent knows it. Blocks for a second if it is still running; throws if it has failed. */
   JobState poll(String node, Job job) throws Failure, InterruptedException {
     boolean hasSecrets = !job.peer().token().isEmpty() || !job.repository().environment().isEmpty()

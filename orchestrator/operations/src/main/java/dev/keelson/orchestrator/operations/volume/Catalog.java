@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
@@ -52,6 +53,11 @@ public record Catalog(ApiClient client) {
       }
     }
     return records;
+  }
+
+  /** Throws a {@link UserError} if the record is malformed. */
+  public Optional<BackupRecord> find(String volume) {
+    return client.find(ConfigMap.TYPE, key(volume)).map(Catalog::read);
   }
 
   /** The password of a volume's repository, which reveals nothing about other volumes. Creates the key if needed. */

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.shared;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,5 +22,13 @@ final class RecordsTest {
     assertEquals(Optional.empty(), decode("{'items': null, 'labels': {}}"));
     assertEquals(Optional.empty(), decode("{'items': [null], 'labels': {}}"));
     assertEquals(Optional.empty(), decode("{'items': [], 'labels': {'a': null}}"));
+  }
+
+  @Test
+  void the_manifest_of_an_earlier_release_opens() {
+    var json = """
+        {"cluster": "c", "storeClusterId": "1", "time": "2027-01-01T00:00:00Z", "revision": 4, "version": "0.2.0",
+         "server": "m1", "reason": "manual", "tokenId": ""}""";
+    assertEquals(0, Records.decode(json.getBytes(UTF_8), Manifest.class).orElseThrow().volumesSince());
   }
 }

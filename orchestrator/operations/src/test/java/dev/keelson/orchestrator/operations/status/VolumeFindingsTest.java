@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
@@ -54,6 +55,17 @@ final class VolumeFindingsTest {
       var report = new Report(Instant.EPOCH);
       VolumeFindings.add(report, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, phase)), List.of(lost));
       assertEquals(health, report.health());
+      assertTrue(report.document().toString().contains("claim ns/a is lost: it is missing"));
+    });
+  }
+
+  @Test
+  void a_check_without_a_result_is_a_problem_except_during_an_upgrade() {
+    Map.of(false, Health.DEGRADED, true, Health.HEALTHY).forEach((isOutdated, health) -> {
+      var report = new Report(Instant.EPOCH);
+      VolumeFindings.add(report, List.of(), List.of(backups("a").withAudit(Audit.NONE.notChecked("why", isOutdated))));
+      assertEquals(health, report.health());
+      assertEquals(isOutdated, new VolumeFindings().summary(report.document()).orElse("").endsWith("stay: why."));
     });
   }
 }

@@ -18,9 +18,6 @@ import java.util.stream.Stream;
  * cluster: from before a restore, or from the original of a copy that was restored for a drill.
  */
 public final class Retention {
-  /** The reason of a backup that is saved while volumes take long. It lasts until the next backup. */
-  public static final String INTERIM = "interim";
-
   /** By revision first, because a clock can be set back. */
   private static final Comparator<Manifest> NEWEST_FIRST =
       Comparator.comparingLong(Manifest::revision).thenComparing(Manifest::taken).reversed();
@@ -80,7 +77,8 @@ public final class Retention {
    * @return those that were deleted
    */
   public List<Manifest> prune(int keep, Optional<String> verified, Optional<String> complete) throws IOException {
-    var backups = backups().stream().collect(Collectors.partitioningBy(each -> each.reason().equals(INTERIM)));
+    var backups =
+        backups().stream().collect(Collectors.partitioningBy(each -> each.reason().equals(Manifest.INTERIM)));
     var regular = backups.getOrDefault(false, List.of());
     var expired = new ArrayList<>(verified.isPresent() ? backups.getOrDefault(true, List.of()) : List.<Manifest>of());
     var spared = new HashSet<>(Stream.concat(verified.stream(), complete.stream()).toList());

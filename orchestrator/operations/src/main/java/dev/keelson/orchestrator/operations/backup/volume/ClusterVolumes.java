@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
@@ -33,20 +34,30 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   }
 
   @Override
-  public Pruned prune(VolumeSettings settings, Series series) throws InterruptedException {
+  public Checked check(VolumeSettings settings, Series series) throws InterruptedException {
     try (var transport = connect()) {
-      return new Pruner(new RestClient(transport), settings, series, progress).run();
+      return new Checker(new RestClient(transport), settings, series, progress).run();
+    } catch (IOException | Refusal | Unreachable failed) {
+      progress.accept("Failed to check the snapshots of volumes; the next backup retries: " + Jobs.cause(failed));
+      return Checked.NOTHING;
+    }
+  }
+
+  @Override
+  public int prune(VolumeSettings settings, Series series, Checked checked) throws InterruptedException {
+    try (var transport = connect()) {
+      return new Pruner(new RestClient(transport), settings, series, progress).run(checked);
     } catch (IOException | Refusal | Unreachable failed) {
       progress.accept("Failed to delete old snapshots of volumes; the next backup retries: " + Jobs.cause(failed));
-      return Pruned.NOTHING;
+      return 0;
     }
   }
 
   /** See {@link Verifier#run}. */
-  public void verify(SavedVolumes saved, Verifier.Depth depth, S3Flags s3, Duration timeout)
+  public void verify(Manifest backup, SavedVolumes saved, Verifier.Depth depth, S3Flags s3, Duration timeout)
       throws InterruptedException {
     try (var transport = connect()) {
-      new Verifier(new RestClient(transport), s3, timeout, progress).run(saved, depth);
+      new Verifier(new RestClient(transport), s3, timeout, progress).run(backup, saved, depth);
     } catch (IOException | Refusal | Unreachable failed) {
       throw new UserError("cannot check the backup's volumes without the cluster (" + Jobs.cause(failed) + "): run this"
           + " on a server that is up, or check only the store with \"keelson backup verify --no-volumes\"", failed);

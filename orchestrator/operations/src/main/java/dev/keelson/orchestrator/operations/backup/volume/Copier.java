@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,11 +55,13 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     }
     var lacking = new ArrayList<LocalClaim>();
     var causes = new ArrayList<String>();
+    var mount = known.values().stream().flatMap(this::copies).filter(copy -> !copy.mount().isEmpty())
+        .max(Comparator.comparingLong(Copy::revision)).map(Copy::mount).orElse("");
     for (var group : due) {
       // A pod that cannot be scheduled may name claims on several nodes.
       for (var part : group.stream().collect(Collectors.groupingBy(LocalClaim::node)).values()) {
         try {
-          copy(part, known, repository);
+          mount = copy(part, mount, repository).orElse(mount);
         } catch (IOException | UserError | Refusal | Unreachable failed) {
           lacking.addAll(part);
           causes.add(Jobs.cause(failed));
@@ -97,20 +100,23 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     return record.copies().stream().filter(copy -> copy.base().equals(settings.base()));
   }
 
-  private void copy(List<LocalClaim> group, Map<String, BackupRecord> known, Repository repository)
+  /** Takes and returns a {@link Handling#mount}. */
+  private Optional<String> copy(List<LocalClaim> group, String mount, Repository repository)
       throws IOException, InterruptedException {
     var node = group.getFirst().node();
     var catalog = new Catalog(client);
     var items = new ArrayList<Item>();
     for (var claim : group) {
       requireInPlace(claim);
-      items.add(item(claim, recordOf(claim, known), catalog.password(claim.volume().name())));
+      items.add(item(claim, catalog, mount));
     }
     var results = new Agents(client).run(node, Jobs.create(Job.Kind.BACKUP, items, repository), settings.timeout(),
         line -> progress.accept(names(group) + ": " + line)).results();
     // As precise as the time of the store's backup, which must not seem to be the earlier one.
     var time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     long revision = catalog.revision();
+    var ownMount = Optional.ofNullable(results.get("mountPoint")).filter(point -> point.startsWith("/"))
+        .map(Agents::printable);
     for (var claim : group) {
       var snapshot = results.getOrDefault(claim.volume().name(), "");
       if (!snapshot.matches("[0-9a-f]{8,64}")) {
@@ -119,22 +125,27 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
       var used = results.getOrDefault(claim.volume().name() + ".bytes", "");
       catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()), new Copy(snapshot, time,
           settings.base(), round.owner(), node, claim.bytes(), round.owner().equals(VolumeBackups.PINNED), revision,
-          used.matches("\\d{1,18}") ? Long.valueOf(used) : null));
+          used.matches("\\d{1,18}") ? Long.valueOf(used) : null, ownMount.orElse("")));
       progress.accept("Backed up " + claim.key() + " as snapshot " + snapshot + " (pods paused for "
           + results.getOrDefault("pauseMillis", "0") + " ms)");
     }
     if (!results.getOrDefault("warning", "").isEmpty()) {
       progress.accept("Warning: " + results.get("warning"));
     }
+    return ownMount;
   }
 
-  private Item item(LocalClaim claim, Optional<BackupRecord> record, String password) {
+  /** Throws if the record is malformed, because the node would take its snapshots for leftovers. */
+  private Item item(LocalClaim claim, Catalog catalog, String mount) {
     var name = claim.volume().name();
+    var record = catalog.find(name);
     var copies = record.stream().flatMap(this::copies).toList();
     var parent = copies.stream().filter(copy -> copy.node().equals(claim.node())).limit(1).map(Copy::snapshot).toList();
-    return new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, password, parent,
+    var elsewhere = record.stream().flatMap(known -> known.copies().stream())
+        .filter(copy -> !copy.base().equals(settings.base())).map(Copy::snapshot).toList();
+    return new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name), parent,
         new Handling(copies.stream().map(Copy::snapshot).toList(), round.attempt(),
-            record.map(known -> known.audit().reread()).orElse(""), true));
+            record.map(known -> known.audit().reread()).orElse(""), true, elsewhere, mount));
   }
 
   /** Reads the volume again, because the groups before it may have taken hours. */

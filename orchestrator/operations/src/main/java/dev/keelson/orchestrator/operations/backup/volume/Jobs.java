@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.operations.backup.volume;
 
 import dev.keelson.base.Causes;
+import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Peer;
@@ -15,6 +18,11 @@ final class Jobs {
 
   static Job create(Job.Kind kind, List<Item> items, Repository repository) {
     return new Job(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), kind, "", items, repository, Peer.NONE);
+  }
+
+  /** For a job that uses only the volume's repository. */
+  static Item item(RestClient client, String volume, List<String> snapshots, Handling handling) {
+    return new Item(volume, 0, false, volume, new Catalog(client).password(volume), snapshots, handling);
   }
 
   /** Words a failure. Throws if it only means that the server is stopping, which is no failure of the backup. */

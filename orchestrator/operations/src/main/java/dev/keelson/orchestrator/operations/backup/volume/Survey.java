@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param holders the node that must have each snapshot
  * @param verdicts of the nodes that have responded
  */
-record Survey(Map<String, String> holders, Map<String, Verdict> verdicts) {
+public record Survey(Map<String, String> holders, Map<String, Verdict> verdicts) {
   /** What is known about a snapshot. */
   enum Condition { INTACT, LOST, UNKNOWN }
 

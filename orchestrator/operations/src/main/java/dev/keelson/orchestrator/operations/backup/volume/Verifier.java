@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.backup.volume;
 
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.volume.data.Audit;
@@ -31,26 +32,30 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
   }
 
   /** Throws a {@link UserError} unless each was found intact. Findings go into the catalog, for the next backup. */
-  public void run(SavedVolumes saved, Depth depth) throws InterruptedException {
+  public void run(Manifest backup, SavedVolumes saved, Depth depth) throws InterruptedException {
     var holders = Holders.list(client);
     var live = new Catalog(client).all().stream()
         .collect(Collectors.toMap(BackupRecord::volume, record -> record, (first, _) -> first));
     var failures = new ArrayList<String>();
     for (var record : saved.catalog()) {
-      var copy = record.copies().getFirst();
+      var now = Optional.ofNullable(live.get(record.volume()));
+      var choices = backup.choices(record.copies());
+      // Other servers prune their copies without regard to this backup.
+      var listed = choices.stream().filter(each -> now.filter(known -> isListed(known, each)).isPresent()).toList();
+      var copy = listed.isEmpty() ? choices.getLast() : listed.getFirst();
       var claim = Pruner.claim(record);
       var node = Stream.of(copy.node(), holders.homes().getOrDefault(record.volume(), "")).filter(holders::isUp)
           .findFirst();
       if (!saved.existing().contains(record.volume())
-          && (depth == Depth.RESTORE || node.isEmpty() || !live.containsKey(record.volume()))) {
+          && (depth == Depth.RESTORE || node.isEmpty() || now.isEmpty())) {
         out.accept(claim + ": skipped snapshot " + copy.snapshot() + ", whose claim was deleted before the backup");
         continue;
       }
       try {
-        var verdict = ask(holders, node.orElse(copy.node()), record, saved, depth);
+        var verdict = ask(holders, node.orElse(copy.node()), record.withCopies(List.of(copy)), saved, depth);
         var problem = verdict.intact().contains(copy.snapshot()) ? ""
-            : PrunePlan.describe(record.volume(), List.of(copy), verdict.problem());
-        Optional.ofNullable(live.get(record.volume())).ifPresent(now -> note(now, copy, problem, verdict.reread()));
+            : AuditPlan.describe(record.volume(), List.of(copy), verdict.problem());
+        now.ifPresent(known -> note(known, copy, problem, verdict.reread()));
         if (problem.isEmpty()) {
           out.accept(claim + ": snapshot " + copy.snapshot() + " of " + copy.time() + success(verdict, depth));
           continue;
@@ -87,18 +92,21 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
         + (verdict.problem().isEmpty() ? "" : "; but other snapshots are not: " + verdict.problem());
   }
 
+  private static boolean isListed(BackupRecord record, Copy copy) {
+    return record.copies().stream().anyMatch(each -> each.snapshot().equals(copy.snapshot()));
+  }
+
   /** A snapshot that the catalog no longer has was pruned, which is no fault of the repository. */
   private void note(BackupRecord now, Copy copy, String problem, String reread) {
-    boolean isListed = now.copies().stream().anyMatch(each -> each.snapshot().equals(copy.snapshot()));
     new Catalog(client).audit(now.volume(), audit -> {
       var lost = new ArrayList<>(audit.lost());
       boolean wasLost = lost.remove(copy.snapshot());
-      boolean isLost = isListed && !problem.isEmpty();
+      boolean isLost = isListed(now, copy) && !problem.isEmpty();
       if (isLost) {
         lost.add(copy.snapshot());
       }
       return new Audit(lost, isLost || wasLost ? problem : audit.problem(), reread.isEmpty() ? audit.reread() : reread,
-          audit.round());
+          audit.round(), audit.unchecked(), audit.awaitsUpgrade());
     });
   }
 }

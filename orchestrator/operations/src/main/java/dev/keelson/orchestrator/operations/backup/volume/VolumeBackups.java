@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.backup.volume;
 
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
+import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Handling;
 import java.time.Duration;
 import java.util.List;
@@ -22,19 +23,22 @@ public interface VolumeBackups {
   /**
    * The store's backups, on which the retention of the owner's copies depends.
    *
-   * @param expired those that have just been deleted, and whose copies should therefore still exist
    * @param interval of the schedule, which reads a part of the data each time; zero for none
    */
-  record Series(String owner, List<Moment> retained, List<Moment> expired, Duration interval) {}
+  record Series(String owner, List<Moment> retained, Duration interval) {}
 
   /**
-   * The outcome of {@link #prune}.
+   * The outcome of {@link #check}.
    *
    * @param loss names the snapshots that were found to be missing or damaged for the first time
+   * @param sound the volumes without such a snapshot
    */
-  record Pruned(int deleted, Optional<String> loss) {
-    public static final Pruned NOTHING = new Pruned(0, Optional.empty());
+  record Checked(Optional<String> loss, List<Surveyed> sound) {
+    public static final Checked NOTHING = new Checked(Optional.empty(), List.of());
   }
+
+  /** A record with only the copies in the checked repository. */
+  record Surveyed(BackupRecord record, Survey survey) {}
 
   /**
    * Backs up as many of the chosen volumes as possible.
@@ -43,9 +47,9 @@ public interface VolumeBackups {
    */
   Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException;
 
-  /**
-   * Checks the repositories, and deletes the owner's copies that no store backup needs. What it cannot check or delete
-   * is left for the next call.
-   */
-  Pruned prune(VolumeSettings settings, Series series) throws InterruptedException;
+  /** Checks the repositories. The catalog gets the findings, or the reason why there are none. */
+  Checked check(VolumeSettings settings, Series series) throws InterruptedException;
+
+  /** Deletes the owner's copies that no store backup needs, and returns how many. The next call retries failures. */
+  int prune(VolumeSettings settings, Series series, Checked checked) throws InterruptedException;
 }

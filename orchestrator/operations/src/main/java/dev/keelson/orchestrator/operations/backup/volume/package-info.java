@@ -3,7 +3,7 @@
  *
  * <p>Enter at {@link dev.keelson.orchestrator.operations.backup.volume.VolumeBackups}. All state is in the catalog.
  *
- * <p>Must not know: the store's backups apart from their moments and catalogs, how agents run restic.
+ * <p>Must not know: the store's backups apart from their manifests and catalogs, how agents run restic.
  */
 @NullMarked
 package dev.keelson.orchestrator.operations.backup.volume;

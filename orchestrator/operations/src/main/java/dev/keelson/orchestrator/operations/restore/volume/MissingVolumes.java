@@ -166,12 +166,20 @@ public final class MissingVolumes {
       fail(claim, "it was moved, restored or deleted meanwhile; check it with \"keelson volumes\"");
       return;
     }
+    var store = new RestoredBackup(client).of(from);
+    if (!restoring.allowsOlder()
+        && store.filter(backup -> backup.lacksVolumes() && from.copies().stream().noneMatch(backup::covers))
+            .isPresent()) {
+      fail(claim, "the restored backup of " + store.get().time() + " is incomplete, and has only the earlier snapshot"
+          + " of " + from.copies().getFirst().time() + "; restore a complete backup, or add --allow-older");
+      return;
+    }
     if (!unasked.isEmpty()) {
       out.accept(claim.key() + ": newer data may be on nodes that do not respond (" + String.join(", ", unasked)
           + "); \"keelson volumes\" lists it when they are back");
     }
     try {
-      var _ = restoring.start(backups, from, claim.key(), nodeOfGroup(claim));
+      var _ = restoring.start(backups, from, store, claim.key(), nodeOfGroup(claim));
       started.add(claim);
     } catch (IOException | UserError | Refusal failed) {
       fail(claim, Causes.of(failed));

@@ -3,10 +3,15 @@ package dev.keelson.orchestrator.operations.restore.volume;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
+import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.operations.volume.Transfers;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
@@ -39,7 +44,7 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
       throw new UserError("did not restore " + claim + ": " + doubt.get() + "; to use the backup, add --allow-older");
     }
     doubt.ifPresent(text -> out.accept(claim + ": " + text));
-    new Moving(client, out).follow(start(backups, from, into.orElse(claim), node));
+    new Moving(client, out).follow(start(backups, from, Optional.empty(), into.orElse(claim), node));
   }
 
   /** Whoever restores a claim that has its data wants to go back. Otherwise the user may believe that it is lost. */
@@ -59,12 +64,18 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
             + ", which may be newer; to continue with it, bind a claim to that volume");
   }
 
-  /** Says which backup it is, waits for the download, and returns the name of the volume. */
-  String start(ClaimBackups backups, BackupRecord from, ObjectKey into, String node)
+  /**
+   * Says which backup it is, waits for the download, and returns the name of the volume.
+   *
+   * @param store the backup of the store that the data is to match
+   */
+  String start(ClaimBackups backups, BackupRecord from, Optional<Manifest> store, ObjectKey into, String node)
       throws IOException, InterruptedException {
-    var chosen = from.copies().getFirst();
+    var choices = store.map(manifest -> manifest.choices(from.copies())).orElse(from.copies().subList(0, 1));
+    var chosen = choices.getFirst();
     var usable = from.copies().stream().filter(copy -> base.isPresent() || copy.base().equals(chosen.base())).toList();
-    var candidates = usable.stream().limit(allowsOlder ? CANDIDATES_MAX : 1).toList();
+    var candidates = usable.stream().filter(copy -> allowsOlder || choices.contains(copy)).limit(CANDIDATES_MAX)
+        .toList();
     var volume = new Transfers(client).restore(from, candidates, into, node, s3.repository(base.orElse(chosen.base())));
     out.accept(into + ": using snapshot " + chosen.snapshot() + ", saved at " + chosen.time() + " on node "
         + chosen.node() + ", of " + backups.owner(from));
@@ -94,10 +105,22 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
       if (found.copy().path().isEmpty()) {
         throw new UserError("node " + found.node() + " cannot switch to its copy: upgrade its agent");
       }
+      requireUpgraded(claim.node(), found.node());
       var _ = new Transfers(client).adopt(key, found.node(),
           new Transfer.Adopt(found.copy().role() == NodeCopy.Role.LIVE ? "" : found.copy().name()));
     }
     new Moving(client, out).follow(volume);
+  }
+
+  /** Programs of 0.2.0 cannot read such a transfer, and so never end it. A server's agent is upgraded with it. */
+  private void requireUpgraded(String source, String target) throws IOException, InterruptedException {
+    for (var node : client.list(Node.TYPE, Selection.ALL, each -> each.editStatus().removeImages())) {
+      boolean takesPart = Machines.isServer(node) || node.name().equals(source) || node.name().equals(target);
+      if (takesPart && Agents.isUp(node) && !new Agents(client).inventory(node.name()).adoptsAndChecks()) {
+        throw new UserError("the release on " + node.name() + " cannot switch a claim to another copy: upgrade that"
+            + " machine first");
+      }
+    }
   }
 
   private Optional<LocalClaim> find(ObjectKey claim) {

@@ -40,23 +40,38 @@ final class PrunePlanTest {
     return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
   }
 
-  /** @param intact by node */
-  private static PrunePlan plan(List<Copy> copies, Map<String, String> intact, String reported, List<Moment> retained,
-      List<Moment> expired) {
-    var verdicts = new TreeMap<String, Verdict>();
-    intact.forEach((node, ids) -> verdicts.put(node, new Verdict(words(ids), "", "", false)));
-    return PrunePlan.of(new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), copies)
-            .withAudit(new Audit(words(reported), "", "", 0)),
-        new Survey(copies.stream().collect(Collectors.toMap(Copy::snapshot, Copy::node)), verdicts),
-        new VolumeBackups.Series("me", retained, expired, Duration.ZERO));
+  private static BackupRecord record(List<Copy> copies) {
+    return new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), copies);
   }
 
-  private static String outcome(PrunePlan plan) {
-    return switch (plan.action()) {
-      case PrunePlan.Report _ -> "loss";
-      case PrunePlan.Delete(var deletions) ->
-          deletions.stream().flatMap(each -> each.snapshots().stream()).collect(Collectors.joining(" "));
-    };
+  /** @param intact by node */
+  private static Survey survey(List<Copy> copies, Map<String, String> intact) {
+    var verdicts = new TreeMap<String, Verdict>();
+    intact.forEach((node, ids) -> verdicts.put(node, new Verdict(words(ids), "", "", false)));
+    return new Survey(copies.stream().collect(Collectors.toMap(Copy::snapshot, Copy::node)), verdicts);
+  }
+
+  private static VolumeBackups.Series series(List<Moment> retained) {
+    return new VolumeBackups.Series("me", retained, Duration.ZERO);
+  }
+
+  private static String outcome(List<Copy> copies, Map<String, String> intact, String reported, List<Moment> retained,
+      List<Moment> expired) {
+    var record = record(copies).withAudit(new Audit(words(reported), "", "", 0));
+    var survey = survey(copies, intact);
+    var all = Stream.concat(retained.stream(), expired.stream()).toList();
+    return AuditPlan.of(record, survey, series(all), 0).isNews() ? "loss"
+        : PrunePlan.of(record, survey, series(retained)).deletions().stream()
+            .flatMap(each -> each.snapshots().stream()).collect(Collectors.joining(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1001 40, true", "1000, 1001 40, false", "1000, 40, true"})
+  void a_restored_catalog_may_name_snapshots_that_were_pruned_later(long restore, String intact, boolean isLoss) {
+    var copies = Stream.of(1001, 60, 40).map(revision -> copy(revision, "a")).toList();
+    assertEquals(isLoss,
+        AuditPlan.of(record(copies), survey(copies, Map.of("a", intact)), series(moments("1002 500")), restore)
+            .isNews());
   }
 
   @ParameterizedTest
@@ -68,7 +83,7 @@ final class PrunePlanTest {
   void each_backup_keeps_the_owners_last_intact_copy_before_it(String intact, String reported, String retained,
       String expired, String expected) {
     var copies = Stream.of(60, 50, 40, 20, 10).map(revision -> copy(revision, "a")).toList();
-    assertEquals(expected, outcome(plan(copies, Map.of("a", intact), reported, moments(retained), moments(expired))));
+    assertEquals(expected, outcome(copies, Map.of("a", intact), reported, moments(retained), moments(expired)));
   }
 
   @Test
@@ -76,7 +91,7 @@ final class PrunePlanTest {
     var copies = List.of(copy(60, "b"), copy(40, "a"), copy(30, "a"));
     assertEquals(List.of("30", "30", "40 30", ""), Stream.of(Map.of("a", "40 30"), Map.of("a", "40 30", "b", "60"),
             Map.of("b", "60 40 30"), Map.of("b", "60"))
-        .map(intact -> outcome(plan(copies, intact, "", moments("70"), List.of()))).toList());
+        .map(intact -> outcome(copies, intact, "", moments("70"), List.of())).toList());
   }
 
   @Test
@@ -84,8 +99,7 @@ final class PrunePlanTest {
     var record = new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), List.of(copy(60, "a")))
         .withAudit(new Audit(List.of("60"), "corrupt", "3/9", 0));
     var survey = new Survey(Map.of("60", "a"), Map.of("a", new Verdict(List.of(), "has vanished", "", false)));
-    var series = new VolumeBackups.Series("me", moments("70"), List.of(), Duration.ZERO);
-    assertEquals("3/9", PrunePlan.of(record, survey, series).audit().reread());
+    assertEquals("3/9", AuditPlan.of(record, survey, series(moments("70")), 0).audit().reread());
   }
 
   @Test
@@ -93,14 +107,14 @@ final class PrunePlanTest {
     var copies = Stream.of(60, 40, 20)
         .map(time -> new Copy("" + time, START.plusSeconds(time).toString(), "/mnt", "me", "a", 1, false)).toList();
     var retained = List.of(new Moment(START.plusSeconds(40), 5));
-    assertEquals("20", outcome(plan(copies, Map.of("a", "60 40 20"), "", retained, List.of())));
+    assertEquals("20", outcome(copies, Map.of("a", "60 40 20"), "", retained, List.of()));
   }
 
   @ParameterizedTest
   @CsvSource({"PT6H, 120", "PT1H, 256", "PT1M, 256", "P7D, 4", "P90D, 1"})
   void each_part_is_read_within_a_month(Duration interval, int parts) {
     var read = LongStream.range(7, 7 + Math.max(1, Duration.ofDays(30).dividedBy(interval)))
-        .mapToObj(round -> PrunePlan.part(interval, round)).filter(part -> !part.isEmpty()).toList();
+        .mapToObj(round -> AuditPlan.part(interval, round)).filter(part -> !part.isEmpty()).toList();
     assertEquals(IntStream.rangeClosed(1, parts).mapToObj(n -> n + "/" + parts).collect(Collectors.toSet()),
         Set.copyOf(read));
     assertTrue(read.size() < 2 * parts);

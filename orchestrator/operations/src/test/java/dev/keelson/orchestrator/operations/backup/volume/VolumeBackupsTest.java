@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.volume.Catalog;
@@ -18,6 +19,7 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Handling;
@@ -55,6 +57,7 @@ final class VolumeBackupsTest implements Transport {
   private String message = "the disk is full";
   private final Set<String> gone = new HashSet<>();
   private String reread = "";
+  private String mountPoint = "";
   private long revision = 1;
 
   @Override
@@ -62,7 +65,7 @@ final class VolumeBackupsTest implements Transport {
     var path = request.target().replaceFirst("\\?.*", "");
     if (request.target().contains("?limit")) {
       var list = Yaml.object("{items: [], metadata: {resourceVersion: '" + revision + "'}}");
-      objects.entrySet().stream().filter(each -> each.getKey().startsWith(path + "/"))
+      objects.entrySet().stream().filter(each -> each.getKey().matches(path + "/[^/]+"))
           .forEach(each -> list.withArrayProperty("items").add(each.getValue()));
       return new Answer(200, list);
     }
@@ -73,8 +76,9 @@ final class VolumeBackupsTest implements Transport {
     var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
     if (path.endsWith("/jobs")) {
       jobs.add(RecordJson.read(body, Job.class));
-      return new Answer(200, RecordJson.write(new JobState(outcome, message, jobs.getLast().items().stream()
-          .collect(Collectors.toMap(Item::volume, this::result)))));
+      var results = new TreeMap<>(Map.of("mountPoint", mountPoint));
+      jobs.getLast().items().forEach(item -> results.put(item.volume(), result(item)));
+      return new Answer(200, RecordJson.write(new JobState(outcome, message, results)));
     }
     revision++;
     ApiObject.of(body).editMetadata().setNamespace("kube-system");
@@ -137,9 +141,17 @@ final class VolumeBackupsTest implements Transport {
         () -> now, _ -> { }).run();
   }
 
-  private VolumeBackups.Pruned prune(Moment... retained) throws Exception {
-    var series = new VolumeBackups.Series("me", List.of(retained), List.of(), Duration.ofHours(6));
-    return new Pruner(client, settings("all"), series, _ -> { }).run();
+  private record Pruned(int deleted, Optional<String> loss) {}
+
+  private Pruned prune(Moment... retained) throws Exception {
+    var series = new VolumeBackups.Series("me", List.of(retained), Duration.ofHours(6));
+    var checked = new Checker(client, settings("all"), series, _ -> { }).run();
+    return new Pruned(new Pruner(client, settings("all"), series, _ -> { }).run(checked), checked.loss());
+  }
+
+  /** Of a backup that began at the start, and is taken now. */
+  private Manifest manifest() {
+    return new Manifest("", "", now.toString(), revision, "", "", "manual", "", START.getEpochSecond());
   }
 
   private BackupRecord record() {
@@ -247,13 +259,13 @@ final class VolumeBackupsTest implements Transport {
     copy("all", Instant.MAX);
     gone.add("00000002");
     assertTrue(prune().loss().orElseThrow().startsWith("shop/a: snapshot 00000002 of "));
-    assertEquals(VolumeBackups.Pruned.NOTHING, prune());
+    assertEquals(new Pruned(0, Optional.empty()), prune());
     assertTrue(record().audit().problem().endsWith("it is missing from /mnt/pv-a"));
     assertEquals(List.of("1/120", "2/120"), jobs.stream().filter(job -> job.kind() == Job.Kind.CHECK)
         .map(job -> job.items().getFirst().handling().read()).toList());
 
     copy("all", START); // does not reuse the lost one
-    assertEquals(new VolumeBackups.Pruned(2, Optional.empty()), prune());
+    assertEquals(new Pruned(2, Optional.empty()), prune());
     assertEquals("", record().audit().problem());
   }
 
@@ -265,16 +277,16 @@ final class VolumeBackupsTest implements Transport {
     var saved = new SavedVolumes(List.of(record()), Set.of("pv-a"), Optional.empty());
     var verifier = new Verifier(client, new S3Flags(), Duration.ofHours(1), _ -> { });
     var before = Map.copyOf(objects);
-    verifier.run(saved, Verifier.Depth.RESTORE);
+    verifier.run(manifest(), saved, Verifier.Depth.RESTORE);
     assertEquals(Job.Kind.REHEARSE, jobs.getLast().kind());
     assertEquals(before, objects);
     outcome = JobState.State.FAILED;
-    assertThrows(UserError.class, () -> verifier.run(saved, Verifier.Depth.READ));
+    assertThrows(UserError.class, () -> verifier.run(manifest(), saved, Verifier.Depth.READ));
 
     outcome = JobState.State.DONE;
     gone.add("00000001");
     reread = "7/256";
-    assertThrows(UserError.class, () -> verifier.run(saved, Verifier.Depth.READ));
+    assertThrows(UserError.class, () -> verifier.run(manifest(), saved, Verifier.Depth.READ));
     assertEquals(List.of("00000001"), record().audit().lost());
     copy("all", Instant.MAX);
     assertEquals(new Handling(List.of("00000001"), "attempt", "7/256", true),
@@ -301,5 +313,61 @@ final class VolumeBackupsTest implements Transport {
     var settings = new VolumeSettings(all.choices(), all.base(), all.s3(), Duration.ofNanos(1));
     assertTrue(new Copier(client, settings, round, () -> now, _ -> { }).run().orElseThrow()
         .contains("raise --backup-volumes-timeout"));
+  }
+
+  @Test
+  void verify_takes_the_backups_own_copy_when_another_server_has_pruned_a_newer_one() throws Exception {
+    node("n1");
+    var volume = claim("a", "n1", "");
+    copy("all", Instant.MAX);
+    var catalog = new Catalog(client);
+    catalog.add(volume, Map.of(), new Copy("0000000b", now.toString(), "/mnt", "other", "n1", 1, false));
+    var saved = new SavedVolumes(List.of(record()), Set.of("pv-a"), Optional.empty());
+    catalog.remove("pv-a", Set.of("0000000b"));
+    gone.add("0000000b");
+    new Verifier(client, new S3Flags(), Duration.ofHours(1), _ -> { }).run(manifest(), saved, Verifier.Depth.READ);
+    assertEquals(List.of("00000001"), jobs.getLast().items().getFirst().snapshots());
+  }
+
+  @Test
+  void the_mount_of_one_node_is_expected_of_the_next() throws Exception {
+    node("n1");
+    node("n2");
+    claim("a", "n1", "");
+    claim("b", "n2", "");
+    mountPoint = "/mnt";
+    copy("all", Instant.MAX);
+    copy("class:of-b", Instant.MAX);
+    assertEquals(List.of("", "/mnt", "/mnt"),
+        jobs.stream().map(job -> job.items().getFirst().handling().mount()).toList());
+  }
+
+  @Test
+  void no_catalogued_snapshot_is_taken_for_a_leftover() throws Exception {
+    node("n1");
+    var volume = claim("a", "n1", "");
+    var _ = new Catalog(client).password("pv-a");
+    new Catalog(client).add(volume, Map.of(), new Copy("0000000b", now.toString(), "/old", "me", "n1", 1, false));
+    copy("all", Instant.MAX);
+    assertEquals(List.of("0000000b"), jobs.getLast().items().getFirst().handling().elsewhere());
+    put("namespaces/kube-system/configmaps", Yaml.object("{metadata: {name: keelson-volume-pv-a}, data: {record: x}}"));
+    assertTrue(copy("all", Instant.MAX).orElseThrow().contains("is malformed"));
+    assertEquals(1, jobs.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, node n1: the disk is full", "false, upgrade the agent of node n1"})
+  void a_check_without_a_verdict_is_recorded_until_one_has_it(boolean isUpgraded, String cause) throws Exception {
+    node("n1");
+    claim("a", "n1", "");
+    copy("all", Instant.MAX);
+    objects.put("/api/v1/nodes/n1/proxy/volumes", Yaml.object("adoptsAndChecks: " + isUpgraded));
+    outcome = JobState.State.FAILED;
+    prune();
+    outcome = JobState.State.DONE;
+    copy("all", Instant.MAX);
+    assertEquals(Audit.NONE.notChecked(cause, !isUpgraded), record().audit());
+    prune();
+    assertEquals("", record().audit().unchecked());
   }
 }
