@@ -5,18 +5,13 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -27,10 +22,6 @@ import org.slf4j.LoggerFactory;
 /** The DNS server for the pods of this node, over UDP and TCP. */
 public final class ClusterDns implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterDns.class);
-  private static final int DATAGRAM_MAX = 4_096;
-
-  /** The number of queries that may wait for other servers. Further ones are dropped, and clients repeat them. */
-  private static final int WAITING_MAX = 1_000;
 
   /** A separate limit, so that idle TCP connections cannot block the queries of other clients. */
   private static final int CONNECTIONS_MAX = 1_000;
@@ -44,17 +35,19 @@ public final class ClusterDns implements AutoCloseable {
   /** How often a server that waits for its records checks that its predecessor still has the port. */
   private static final Duration PREDECESSOR_PERIOD = Duration.ofSeconds(1);
 
+  /** Shorter than the time after which a successor kills this process. */
+  private static final Duration DRAIN_MAX = Duration.ofMillis(700);
+
   private final Responder responder;
   private final ServiceRecords records;
   private final Ports ports;
-  private final DatagramSocket datagrams;
-  private final Semaphore freeQuestions = new Semaphore(WAITING_MAX);
+  private final DatagramServer datagrams;
 
-  private ClusterDns(Responder responder, Ports ports, ServiceRecords records) {
+  private ClusterDns(Responder responder, Ports ports, ServiceRecords records) throws IOException {
     this.responder = responder;
     this.ports = ports;
     this.records = records;
-    this.datagrams = ports.datagrams();
+    this.datagrams = DatagramServer.start(responder, ports.datagrams());
   }
 
   /**
@@ -83,7 +76,6 @@ public final class ClusterDns implements AutoCloseable {
       }
     }
     var dns = new ClusterDns(responder, Ports.open(address), records);
-    Thread.ofPlatform().daemon().name("dns").start(dns::answerDatagrams);
     new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
         .start("dns connections");
     return dns;
@@ -118,56 +110,7 @@ public final class ClusterDns implements AutoCloseable {
 
   /** Where it answers. */
   public InetSocketAddress address() {
-    return (InetSocketAddress) datagrams.getLocalSocketAddress();
-  }
-
-  private void answerDatagrams() {
-    var packet = new DatagramPacket(new byte[DATAGRAM_MAX], DATAGRAM_MAX);
-    while (!datagrams.isClosed()) {
-      try {
-        packet.setLength(DATAGRAM_MAX);
-        datagrams.receive(packet);
-        answer(Arrays.copyOf(packet.getData(), packet.getLength()), packet.getSocketAddress());
-      } catch (IOException | RuntimeException broken) {
-        // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
-        LOG.debug("Failed to handle a DNS query over UDP: {}", broken.getMessage());
-      }
-    }
-  }
-
-  private void answer(byte[] wire, SocketAddress client) throws IOException {
-    switch (responder.read(wire)) {
-      case Responder.Read.Noise _ -> { }
-      case Responder.Read.Wrong(var answer) -> send(answer.toWire(), client);
-      case Responder.Read.Asked(var question) when !question.takesTime() ->
-          send(responder.answer(question, true), client);
-      case Responder.Read.Asked(var question) ->
-          inTheBackground(() -> send(responder.answer(question, true), client));
-    }
-  }
-
-  private void send(byte[] answer, SocketAddress client) throws IOException {
-    datagrams.send(new DatagramPacket(answer, answer.length, client));
-  }
-
-  /** Work that waits for others. */
-  private interface Waiting {
-    void run() throws IOException;
-  }
-
-  private void inTheBackground(Waiting work) {
-    if (!freeQuestions.tryAcquire()) {
-      return;
-    }
-    Thread.ofVirtual().name("dns question").start(() -> {
-      try {
-        work.run();
-      } catch (IOException | RuntimeException gone) {
-        LOG.debug("Failed to send a DNS response: {}", gone.getMessage());
-      } finally {
-        freeQuestions.release();
-      }
-    });
+    return (InetSocketAddress) ports.connections().getLocalSocketAddress();
   }
 
   private void serve(Socket connection) throws IOException {
@@ -187,6 +130,7 @@ public final class ClusterDns implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    datagrams.drain(DRAIN_MAX);
     ports.close();
   }
 }

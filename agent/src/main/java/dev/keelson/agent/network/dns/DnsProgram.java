@@ -47,6 +47,7 @@ public final class DnsProgram {
     try (var dns = ClusterDns.start(settings.address(), settings.domain(), new UpstreamServers(settings, clock),
             System.in, clock, new SecureRandom());
         var successor = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> close(dns))); // A successor also sends SIGTERM.
       stop(handover);
       successor.bind(UnixDomainSocketAddress.of(handover));
       System.out.println(LISTENING);
@@ -54,6 +55,14 @@ public final class DnsProgram {
       terminate(predecessors);
       successor.accept().close();
     } catch (IOException | InterruptedException failed) {
+      exit(failed);
+    }
+  }
+
+  private static void close(ClusterDns dns) {
+    try {
+      dns.close();
+    } catch (IOException failed) {
       exit(failed);
     }
   }

@@ -6,9 +6,10 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
 
 /** Opens the same port for UDP and TCP: clients repeat a query over TCP when the response is too long for UDP. */
-record Ports(DatagramSocket datagrams, ServerSocket connections) implements AutoCloseable {
+record Ports(DatagramChannel datagrams, ServerSocket connections) implements AutoCloseable {
   /** Where any port will do, one that is free for both is soon found. */
   private static final int TRIES_MAX = 100;
 
@@ -23,14 +24,14 @@ record Ports(DatagramSocket datagrams, ServerSocket connections) implements Auto
 
   static Ports open(InetSocketAddress address) throws IOException {
     for (int tried = 1; ; tried++) {
-      var datagrams = new DatagramSocket(null);
+      var datagrams = DatagramChannel.open();
       var connections = new ServerSocket();
       try {
         // A new server shares the port with its predecessor for a moment, so that no query finds it closed.
         datagrams.setOption(StandardSocketOptions.SO_REUSEPORT, address.getPort() != 0);
         connections.setOption(StandardSocketOptions.SO_REUSEPORT, address.getPort() != 0);
         datagrams.bind(address);
-        connections.bind(datagrams.getLocalSocketAddress());
+        connections.bind(datagrams.getLocalAddress());
         return new Ports(datagrams, connections);
       } catch (IOException taken) {
         datagrams.close();

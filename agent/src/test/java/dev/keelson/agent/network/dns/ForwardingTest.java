@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -56,6 +61,25 @@ class ForwardingTest {
   private static List<String> records(Message response) {
     return response.getSection(Section.ANSWER).stream()
         .map(record -> Type.string(record.getType()) + " " + record.getTTL()).toList();
+  }
+
+  @Test
+  @Timeout(120)
+  void a_server_that_hands_over_answers_the_queries_that_have_arrived() throws IOException {
+    var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (var port = DatagramChannel.open().bind(loopback); var client = DatagramChannel.open().bind(loopback)) {
+      int queries = 20;
+      for (int i = 0; i < queries; i++) {
+        client.send(ByteBuffer.wrap(query().toWire()), port.getLocalAddress());
+      }
+      DatagramServer.start(responder, port).drain(Duration.ofMinutes(1));
+      assertFalse(port.isOpen());
+      for (int i = 0; i < queries; i++) {
+        var response = ByteBuffer.allocate(512);
+        client.receive(response);
+        assertEquals(query().getQuestion(), new Message(response.flip()).getQuestion());
+      }
+    }
   }
 
   @Test

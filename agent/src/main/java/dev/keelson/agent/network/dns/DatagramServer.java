@@ -1,0 +1,127 @@
+package dev.keelson.agent.network.dns;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers DNS queries over UDP. One thread receives them; those for other servers wait in threads of their own. */
+final class DatagramServer {
+  private static final Logger LOG = LoggerFactory.getLogger(DatagramServer.class);
+  private static final int DATAGRAM_MAX = 4_096;
+
+  /** The number of queries that may wait for other servers. Further ones are dropped, and clients repeat them. */
+  private static final int WAITING_MAX = 1_000;
+
+  private final Responder responder;
+  private final DatagramChannel channel;
+  private final Selector selector;
+  private final Semaphore freeQuestions = new Semaphore(WAITING_MAX);
+  private final Thread receiver = Thread.ofPlatform().daemon().name("dns").unstarted(this::run);
+  private volatile boolean draining;
+
+  private DatagramServer(Responder responder, DatagramChannel channel, Selector selector) {
+    this.responder = responder;
+    this.channel = channel;
+    this.selector = selector;
+  }
+
+  static DatagramServer start(Responder responder, DatagramChannel channel) throws IOException {
+    var server = new DatagramServer(responder, channel, Selector.open());
+    channel.configureBlocking(false).register(server.selector, SelectionKey.OP_READ);
+    server.receiver.start();
+    return server;
+  }
+
+  /** The port closes right after its queue was found empty, because the kernel drops what is queued then. */
+  private void run() {
+    var buffer = ByteBuffer.allocate(DATAGRAM_MAX);
+    try (channel; selector) {
+      while (channel.isOpen()) {
+        boolean isLast = draining && freeQuestions.availablePermits() == WAITING_MAX;
+        if (!answerNext(buffer.clear())) {
+          if (isLast) {
+            return;
+          }
+          selector.select(_ -> {});
+        }
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** Returns false if no query was queued. */
+  private boolean answerNext(ByteBuffer buffer) {
+    try {
+      var client = channel.receive(buffer);
+      if (client == null) {
+        return false;
+      }
+      answer(Arrays.copyOf(buffer.array(), buffer.position()), client);
+    } catch (IOException | RuntimeException broken) {
+      // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
+      LOG.debug("Failed to handle a DNS query over UDP: {}", broken.getMessage());
+    }
+    return true;
+  }
+
+  private void answer(byte[] wire, SocketAddress client) throws IOException {
+    switch (responder.read(wire)) {
+      case Responder.Read.Noise _ -> { }
+      case Responder.Read.Wrong(var answer) -> send(answer.toWire(), client);
+      case Responder.Read.Asked(var question) when !question.takesTime() ->
+          send(responder.answer(question, true), client);
+      case Responder.Read.Asked(var question) ->
+          inTheBackground(() -> send(responder.answer(question, true), client));
+    }
+  }
+
+  private void send(byte[] answer, SocketAddress client) throws IOException {
+    channel.send(ByteBuffer.wrap(answer), client);
+  }
+
+  /** Work that waits for others. */
+  private interface Waiting {
+    void run() throws IOException;
+  }
+
+  private void inTheBackground(Waiting work) {
+    if (!freeQuestions.tryAcquire()) {
+      return;
+    }
+    Thread.ofVirtual().name("dns question").start(() -> {
+      try {
+        work.run();
+      } catch (IOException | RuntimeException gone) {
+        LOG.debug("Failed to send a DNS response: {}", gone.getMessage());
+      } finally {
+        freeQuestions.release();
+        if (draining) {
+          selector.wakeup();
+        }
+      }
+    });
+  }
+
+  /** Answers the queries that have arrived, and closes the port. A client would wait 5 s for a lost one. Any thread. */
+  void drain(Duration limit) throws IOException {
+    draining = true;
+    selector.wakeup();
+    try {
+      var _ = receiver.join(limit);
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
+    channel.close();
+    selector.wakeup();
+  }
+}
