@@ -245,6 +245,15 @@ final class VolumeMoveTest {
     }
   }
 
+  @Test
+  void a_copy_that_has_come_back_is_not_named_like_the_one_that_a_transfer_replaced() throws Exception {
+    enter(Phase.DONE, "b");
+    run(source, Job.Kind.RETIRE);
+    Files.createDirectory(home("a")); // by a move that a restore of the cluster has erased
+    run(source, Job.Kind.RETIRE);
+    assertTrue(Files.exists(home("a").resolveSibling(".replaced/v.t.later")));
+  }
+
   @ParameterizedTest
   @CsvSource({"''", "v.old"})
   void an_adopted_copy_survives_an_abort_and_is_in_place_after_the_commit(String setAside) throws Exception {

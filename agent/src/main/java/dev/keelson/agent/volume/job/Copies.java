@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 record Copies(Homes homes, Surroundings node) {
   private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
   private static final String REPLACED = ".replaced";
-  /** Has a file for each volume that has left and still exists, with the name of the node that got it. */
+  /**
+   * For each volume that has left and still exists, has a file VOLUME with the name of the node that got it, and an
+   * empty VOLUME.TRANSFER for each time that it left.
+   */
   private static final String MOVED = ".moved";
 
   Path path(Spare spare) {
@@ -118,15 +121,21 @@ record Copies(Homes homes, Surroundings node) {
     } else if (!hasHome(spare.volume())) {
       throw new IOException("the new copy " + copy + " is missing; use \"keelson volumes restore\"");
     }
-    forgetMove(spare.volume());
+    Files.deleteIfExists(homes.directory().resolve(MOVED, spare.volume()));
   }
 
-  boolean hasMoved(String volume) {
-    return Files.exists(homes.directory().resolve(MOVED, volume));
+  boolean hasMoved(String volume) throws IOException {
+    return !notes(volume).isEmpty();
   }
 
   void forgetMove(String volume) throws IOException {
-    Files.deleteIfExists(homes.directory().resolve(MOVED, volume));
+    for (var note : notes(volume)) {
+      Files.deleteIfExists(homes.directory().resolve(MOVED, note));
+    }
+  }
+
+  private List<String> notes(String volume) throws IOException {
+    return names(MOVED).stream().filter(name -> name.equals(volume) || name.startsWith(volume + ".")).toList();
   }
 
   void cleanUp(String volume, CleanupPlan plan) throws IOException, InterruptedException {
@@ -142,12 +151,21 @@ record Copies(Homes homes, Surroundings node) {
       }
     }
     if (plan.hasLeft()) {
-      setHomeAside(volume, plan.last().map(Transfer::id).filter(JobRules::isLabel).orElse("left"));
-      // Last, because a volume may have been moved off a full disk.
-      var note = homes.directory().resolve(MOVED, volume);
-      createParent(note);
-      AtomicFile.writePublic(note, plan.last().orElseThrow().target() + "\n");
+      leave(volume, plan.last().orElseThrow());
     }
+  }
+
+  /**
+   * A restored store can show a departure again after the volume has come back. That home is newer than the transfer,
+   * and must not get the name of the data that the transfer has replaced.
+   */
+  private void leave(String volume, Transfer transfer) throws IOException, InterruptedException {
+    var id = JobRules.isLabel(transfer.id()) ? transfer.id() : "left";
+    var seen = homes.directory().resolve(MOVED, volume + "." + id);
+    setHomeAside(volume, Files.exists(seen) ? id + ".later" : id);
+    createParent(seen); // only now, because the volume may have been moved off a full disk
+    AtomicFile.writePublic(seen, "");
+    AtomicFile.writePublic(seen.resolveSibling(volume), transfer.target() + "\n");
   }
 
   private void setHomeAside(String volume, String transfer) throws IOException, InterruptedException {

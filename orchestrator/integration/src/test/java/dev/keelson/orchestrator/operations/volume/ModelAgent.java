@@ -10,9 +10,11 @@ import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,6 +36,7 @@ final class ModelAgent {
   private final String node;
   private final Map<String, JobState> jobs = new HashMap<>();
   private final Function<Item, Optional<Snapshot>> repository;
+  private final Set<String> departures = new HashSet<>();
   private String token = "";
   private String restored = "";
 
@@ -141,7 +144,7 @@ final class ModelAgent {
       setAside(transfer.isMove() && node.equals(transfer.source()) ? "" : held, transfer.id());
       held = "";
       if (node.equals(transfer.source()) && !node.equals(transfer.target())) {
-        setAside(home, transfer.id());
+        setAside(home, transfer.id() + (departures.add(transfer.id()) ? "" : ".later"));
         home = "";
         movedTo = Optional.of(transfer.target());
       }

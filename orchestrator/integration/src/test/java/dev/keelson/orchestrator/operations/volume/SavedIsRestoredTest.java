@@ -216,7 +216,9 @@ final class SavedIsRestoredTest {
     var repo = requireNonNull(repositories.share.get(entry.volume()));
     var harm = pick(List.of(Pack.values()));
     log.add("* snapshot " + entry.snapshot() + " is " + (harm == Pack.GOOD ? "deleted" : harm));
-    isLossUnreported |= harm == Pack.GOOD && isRestorable(entry) && !retained.isEmpty()
+    boolean isReported = new Catalog(cluster.client).all().stream()
+        .anyMatch(record -> record.audit().lost().contains(entry.snapshot()));
+    isLossUnreported |= harm == Pack.GOOD && !isReported && isRestorable(entry) && !retained.isEmpty()
         && retained.getLast().ledger().newest().contains(entry) && ledger.entries().indexOf(entry) >= inherited;
     if (harm == Pack.GOOD) {
       repo.snapshots().remove(entry.snapshot());
