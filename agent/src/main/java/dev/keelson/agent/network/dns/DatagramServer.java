@@ -43,11 +43,11 @@ final class DatagramServer {
 
   /** The port closes right after its queue was found empty, because the kernel drops what is queued then. */
   private void run() {
-    var buffer = ByteBuffer.allocate(DATAGRAM_MAX);
+    var buffer = new byte[DATAGRAM_MAX];
     try (channel; selector) {
       while (channel.isOpen()) {
         boolean isLast = draining && freeQuestions.availablePermits() == WAITING_MAX;
-        if (!answerNext(buffer.clear())) {
+        if (!answerNext(buffer)) {
           if (isLast) {
             return;
           }
@@ -60,13 +60,14 @@ final class DatagramServer {
   }
 
   /** Returns false if no query was queued. */
-  private boolean answerNext(ByteBuffer buffer) {
+  private boolean answerNext(byte[] buffer) {
     try {
-      var client = channel.receive(buffer);
+      var received = ByteBuffer.wrap(buffer);
+      var client = channel.receive(received);
       if (client == null) {
         return false;
       }
-      answer(Arrays.copyOf(buffer.array(), buffer.position()), client);
+      answer(Arrays.copyOf(buffer, received.position()), client);
     } catch (IOException | RuntimeException broken) {
       // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
       LOG.debug("Failed to handle a DNS query over UDP: {}", broken.getMessage());
