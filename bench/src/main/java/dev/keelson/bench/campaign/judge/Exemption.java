@@ -11,6 +11,8 @@ public enum Exemption {
   HANG,
   /** A node whose disk or runtime hangs looks slow too, and the scheduler may choose it until that is reported. */
   STALL,
+  /** A renewal of the lease that was under way when a machine fell silent arrives when it sends again. */
+  LATE,
   /** A machine that reaches only outside clients cannot tell that from the death of the others. */
   SPLIT,
   /** The new holder of an address does not know the connections of the old one, and resets them. */

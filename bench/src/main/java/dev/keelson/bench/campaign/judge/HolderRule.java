@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.keelson.bench.campaign.judge.Violation.Rule;
+import dev.keelson.bench.campaign.plan.Kind;
 import dev.keelson.bench.campaign.record.Records;
 import dev.keelson.bench.campaign.record.Records.Holders;
 import java.util.ArrayList;
@@ -28,16 +29,33 @@ final class HolderRule {
         long from = run.getFirst().time();
         var last = run.getLast();
         if (last.time() - from > limits.holders()) {
-          var others = run.stream().filter(holders -> !isSplit(holders, history)).toList();
-          boolean isExempt = Runs.of(others, Holders::time, GAP).stream()
-              .allMatch(part -> part.getLast().time() - part.getFirst().time() <= limits.holders());
           found.add(new Violation(Rule.TWO_HOLDERS, from, last.time(), "the machines %s responded for %s for %s"
               .formatted(last.machines(), last.address(), seconds(last.time() - from)),
-              Optional.of(Exemption.SPLIT).filter(_ -> isExempt)));
+              exemption(run, history, limits)));
         }
       }
     }
     return found;
+  }
+
+  private static Optional<Exemption> exemption(List<Holders> run, History history, Limits limits) {
+    var unsplit = run.stream().filter(holders -> !isSplit(holders, history)).toList();
+    if (areBrief(unsplit, limits)) {
+      return Optional.of(Exemption.SPLIT);
+    }
+    return Optional.of(Exemption.HANG)
+        .filter(_ -> areBrief(unsplit.stream().filter(holders -> !isHung(holders, history)).toList(), limits));
+  }
+
+  private static boolean areBrief(List<Holders> conflicts, Limits limits) {
+    return Runs.of(conflicts, Holders::time, GAP).stream()
+        .allMatch(part -> part.getLast().time() - part.getFirst().time() <= limits.holders());
+  }
+
+  /** Its kernel responds for an address that its agent cannot give up. */
+  private static boolean isHung(Holders holders, History history) {
+    return history.between(holders.time(), holders.time()).stream()
+        .anyMatch(moment -> holders.machines().stream().filter(node -> !moment.has(node, Kind.HANG)).count() < 2);
   }
 
   /** Whether one holder reaches no other node, and each has an endpoint on its side. */

@@ -12,6 +12,7 @@ final class ShortageExemptions {
   private static final long HUNG_STATELESS = 350_000;
   /** If the scheduler has chosen the hung node, that must be fenced too. */
   private static final long SECOND_FENCING = 35_000;
+  private static final long FENCING = 33_000;
   private static final long STALL_REPORT = 25_000;
 
   private ShortageExemptions() {}
@@ -22,9 +23,24 @@ final class ShortageExemptions {
     if (explains(shortage, app, limit, fault -> fault.kind() == Kind.HANG)) {
       return Optional.of(Exemption.HANG);
     }
+    if (app == App.FENCED && mayHaveRenewedLate(shortage, limit)) {
+      return Optional.of(Exemption.LATE);
+    }
     return Optional.of(Exemption.STALL).filter(_ -> explains(shortage, app, limit,
         fault -> fault.injected() >= recent
             && (fault.kind() == Kind.DISK_FREEZE || fault.kind() == Kind.RUNTIME_FREEZE)));
+  }
+
+  /** Whether a silent node has begun to send again without receiving. The limit then counts from that moment. */
+  private static boolean mayHaveRenewedLate(List<Moment> shortage, long limit) {
+    return shortage.getFirst().nodes().stream().anyMatch(node -> shortage.stream()
+        .dropWhile(moment -> !isSilent(moment, node)).dropWhile(moment -> isSilent(moment, node)).findFirst()
+        .filter(sending -> sending.has(node, Kind.DEAF) && sending.time() - shortage.getFirst().time() <= FENCING
+            && shortage.getLast().time() - sending.time() <= limit).isPresent());
+  }
+
+  private static boolean isSilent(Moment moment, int node) {
+    return moment.has(node, Kind.PAUSE, Kind.ISOLATE, Kind.FLAP, Kind.LINK, Kind.MUTE);
   }
 
   private static boolean explains(List<Moment> shortage, App app, long limit, Predicate<Span> hangs) {

@@ -238,6 +238,22 @@ final class JudgeTest {
   }
 
   @Test
+  void a_hung_machine_cannot_give_up_an_address() {
+    assertTrue(scene().fault(Kind.HANG, 3, 10, 50).twoHolders(30, 55).isExemptFrom(TWO_HOLDERS));
+    assertTrue(scene().fault(Kind.HANG, 3, 10, 50).twoHolders(30, 58).breaks(TWO_HOLDERS));
+    assertTrue(scene().fault(Kind.HANG, 2, 10, 50).twoHolders(30, 50).breaks(TWO_HOLDERS));
+  }
+
+  @Test
+  void a_silent_machine_that_sends_again_may_restart_the_wait_for_its_fenced_pod() {
+    Function<Integer, Scene> deaf = start -> scene().fault(Kind.DEAF, 2, 13, 120).moves(FENCED, 40, 1, start)
+        .moves(SPREAD, 20, 1, 20).runs(SPREAD, 3, 20, Scene.END);
+    assertTrue(deaf.apply(80).fault(Kind.PAUSE, 2, 10, 30).isExemptFrom(REPLACEMENT));
+    assertTrue(deaf.apply(95).fault(Kind.PAUSE, 2, 10, 30).breaks(REPLACEMENT));
+    assertTrue(deaf.apply(80).breaks(REPLACEMENT));
+  }
+
+  @Test
   void clients_that_change_sides_in_a_split_are_reset_but_never_left_waiting() {
     assertTrue(scene().fault(Kind.SPLIT, 3, 10, 50).twoHolders(13, 50).isReset(OUTSIDE, "spread-kept", 30)
         .isExemptFrom(REQUESTS));
