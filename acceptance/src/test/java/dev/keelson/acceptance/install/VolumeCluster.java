@@ -137,12 +137,13 @@ final class VolumeCluster {
         .formatted(REPOSITORIES, volume(claim), server().succeeds("keelson volumes password " + claim).strip()));
   }
 
-  /** Until this node has the volume, and no node has another copy, complete or not. */
+  /** Until this node has the volume, and no node has another copy, complete or not. Notes of a move hold no data. */
   void awaitOnlyCopy(String claim, int node) {
     var volume = volume(claim);
     for (int number : MACHINES) {
       site.machine(number).until(number == node ? volume : "",
-          "[ ! -d %s ] || find %1$s -maxdepth 2 -name '%s*' -printf '%%P\\n'".formatted(VOLUMES, volume));
+          "[ ! -d %s ] || find %1$s -maxdepth 2 -name '%s*' ! -path '*/.moved/*' -printf '%%P\\n'"
+              .formatted(VOLUMES, volume));
     }
   }
 
