@@ -37,9 +37,13 @@ final class Bubblewrap {
     if (trial.passes(original)) {
       return original;
     }
-    refresh(original, copy);
-    if (trial.passes(copy)) {
-      return copy;
+    try {
+      refresh(original, copy);
+      if (trial.passes(copy)) {
+        return copy;
+      }
+    } catch (IOException failed) { // A volume must be able to leave a full disk.
+      LOG.warn("Failed to use a copy of {}: {}", original, failed.toString());
     }
     LOG.warn("Programs under {} cannot change the owner of a file, so backups, restores and moves of volumes may fail;"
         + " check its AppArmor profile, and that {} is not mounted with noexec", original, copy.getParent());

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class Schedule {
   private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
 
-  /** A brief fault should not leave the cluster degraded for minutes. */
+  /** A brief fault should not leave the cluster degraded for minutes. A retry comes with the next tick after that. */
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
   /** How long a backup may be due before that is a problem. */
   private static final Duration GRACE = Duration.ofHours(1);
