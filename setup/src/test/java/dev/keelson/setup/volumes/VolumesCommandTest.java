@@ -208,6 +208,15 @@ final class VolumesCommandTest {
   }
 
   @Test
+  void a_claim_is_not_switched_to_the_copy_that_it_uses() {
+    api.node("n1", true);
+    api.report("n1", Map.of(), new NodeCopy("pv-db", NodeCopy.Role.LIVE, "/v/pv-db", 9));
+    assertNotEquals(0, run("restore shop/db --from-copy=n1"));
+    assertPrinted("shop/db already uses the copy in /v/pv-db on n1");
+    assertEquals(List.of(), api.transfers);
+  }
+
+  @Test
   void a_second_live_copy_is_not_passed_over() throws Exception {
     api.node("n2", true, "db");
     assertThrows(UserError.class, () -> restoreMissing(false));

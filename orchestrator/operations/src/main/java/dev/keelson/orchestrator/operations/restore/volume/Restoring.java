@@ -105,6 +105,11 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
       if (found.copy().path().isEmpty()) {
         throw new UserError("node " + found.node() + " cannot switch to its copy: upgrade its agent");
       }
+      if (found.copy().role() == NodeCopy.Role.LIVE && found.node().equals(claim.node())
+          && claim.runningTransfer().isEmpty()) {
+        throw new UserError(key + " already uses the copy in " + found.copy().path() + " on " + found.node()
+            + ": choose another from \"keelson volumes\", as NODE:PATH");
+      }
       requireUpgraded(claim.node(), found.node());
       var _ = new Transfers(client).adopt(key, found.node(),
           new Transfer.Adopt(found.copy().role() == NodeCopy.Role.LIVE ? "" : found.copy().name()));
