@@ -158,7 +158,7 @@ final class VolumesIT {
     server.refuses("for the backup of a deleted claim", "keelson volumes restore anew");
     server.succeeds("keelson volumes restore anew --time=$(" + backups("anew", 1) + " | tail -n 1)");
     server.until("first", "kubectl exec anew -- cat /data/note");
-    server.untilContains("SetAside", "keelson volumes | grep 'default/anew .*iB'");
+    server.untilContains("SetAside", "keelson volumes | grep 'default/anew .*B'");
     server.succeeds(save("anew") + "; keelson volumes restore anew");
   }
 

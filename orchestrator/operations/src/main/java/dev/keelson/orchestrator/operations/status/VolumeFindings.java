@@ -64,9 +64,11 @@ public final class VolumeFindings implements Topic {
         + first.audit().unchecked() + ".");
   }
 
+  /** Of the snapshots that are not known to be lost. */
   public static Optional<Instant> newest(BackupRecord backups) {
     try {
-      return backups.copies().stream().findFirst().map(copy -> Instant.parse(copy.time()));
+      return backups.copies().stream().filter(copy -> !backups.audit().lost().contains(copy.snapshot())).findFirst()
+          .map(copy -> Instant.parse(copy.time()));
     } catch (DateTimeException _) {
       return Optional.empty();
     }

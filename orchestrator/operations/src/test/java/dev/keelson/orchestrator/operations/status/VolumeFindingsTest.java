@@ -55,6 +55,7 @@ final class VolumeFindingsTest {
       var report = new Report(Instant.EPOCH);
       VolumeFindings.add(report, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, phase)), List.of(lost));
       assertEquals(health, report.health());
+      assertEquals(Optional.empty(), VolumeFindings.newest(lost));
       assertTrue(report.document().toString().contains("claim ns/a is lost: it is missing"));
     });
   }

@@ -20,6 +20,9 @@ public record PlacedCopy(String node, NodeCopy copy) {
   }
 
   public static String size(long bytes) {
+    if (bytes < 1024) { // so that a little data does not look like none
+      return bytes + " B";
+    }
     double amount = bytes / 1024.0;
     int unit = 0;
     for (; amount >= 1024 && unit < UNITS.size() - 1; unit++) {
