@@ -29,8 +29,6 @@ import java.util.function.Consumer;
  * @param given must open the backup; the server's own secret is used if it is the backup's
  */
 record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Consumer<String> out) {
-  private static final String LACK = "some chosen volumes have only an earlier snapshot, or none";
-
   void verify(Optional<String> location, boolean withVolumes) throws IOException, InterruptedException {
     var done = new HashSet<Manifest>();
     if (location.isPresent()) {
@@ -61,7 +59,7 @@ record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Cons
           : "Only its checksum was checked, and no volume. To decrypt it, give " + manifest.protection() + " with "
               + (manifest.needsPassphrase() ? "--passphrase-file." : "--token-file."));
       if (manifest.lacksVolumes()) {
-        out.accept("It is incomplete: " + LACK + ".");
+        out.accept("It is incomplete: " + Manifest.LACK + ".");
       }
     }
   }
@@ -79,8 +77,8 @@ record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Cons
         out.accept("It has no data for " + without + " of its " + volumes.existing().size() + " PersistentVolumes.");
       }
       if (manifest.lacksVolumes()) {
-        throw new UserError(backup.name() + " can be restored, but is incomplete: " + LACK + "; take another backup,"
-            + " or name a complete one from \"keelson backup list\"");
+        throw new UserError(backup.name() + " can be restored, but is incomplete: " + Manifest.LACK
+            + "; take another backup, or name a complete one from \"keelson backup list\"");
       }
       var data = server.files().dataDirectory();
       var state = new BackupState(data);

@@ -86,17 +86,17 @@ public final class RestoreCommand implements Callable<Integer> {
     Installer.onThisMachine(out, this::run);
     out.println();
     if (restored != null && restored.lacksVolumes()) {
-      out.println("The backup is incomplete: some chosen volumes have only an earlier snapshot, or none.");
+      out.println("The backup is incomplete: " + Manifest.LACK + ".");
     }
     if (restored != null && new Systemctl().isRunning()) {
-      ServerVolumes.note(restored);
+      ServerVolumes.note(restored, out::println);
     }
     // After the loss of the majority, the other machines may come back, with data that is newer than any backup.
-    if (noVolumes || file == null || !new Systemctl().isRunning()) {
+    if (noVolumes || restored == null || !new Systemctl().isRunning()) {
       out.println("To restore the local volumes of lost machines, run \"keelson volumes restore --missing\".");
     } else {
       var base = SetupFlags.keys(spec).getOrDefault(REPOSITORY, List.of()).stream().findFirst();
-      ServerVolumes.restoreMissing(s3, base.map(new VolumeFlags.Base()::convert), allowsOlder, out::println);
+      ServerVolumes.restoreMissing(restored, s3, base.map(new VolumeFlags.Base()::convert), allowsOlder, out::println);
     }
     return 0;
   }

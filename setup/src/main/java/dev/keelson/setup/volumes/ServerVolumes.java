@@ -31,24 +31,31 @@ public final class ServerVolumes {
   private ServerVolumes() {}
 
   /** Tells later restores of volumes which backup the store comes from. */
-  public static void note(Manifest restored) throws IOException {
+  public static void note(Manifest restored, Consumer<String> out) throws IOException {
     var kubeconfig = Installation.read(MachineLayout.SYSTEM).adminKubeconfig();
     try (var server = ServerRing.read(List.of(kubeconfig), "keelson")) {
-      new RestoredBackup(new RestClient(server)).record(restored);
+      note(new RestClient(server), restored, out);
+    }
+  }
+
+  /** After a disaster, an admission webhook that is down may refuse the write. */
+  static void note(RestClient client, Manifest restored, Consumer<String> out) {
+    try {
+      new RestoredBackup(client).record(restored);
     } catch (Refusal | Unreachable failed) {
-      throw new UserError("the cluster is restored, but does not respond (" + Causes.of(failed) + "): check it with"
-          + " \"keelson status\", and run \"keelson volumes restore --missing\"", failed);
+      out.accept("Warning: failed to note the backup in the cluster (" + Causes.of(failed) + "). A later \"keelson"
+          + " volumes restore --missing\" takes each volume's newest snapshot, even if this backup lacks the volume.");
     }
   }
 
   /** The last step of a cluster's restore. {@code s3} overrides the settings, and {@code base} recorded locations. */
-  public static void restoreMissing(S3Flags s3, Optional<String> base, boolean allowsOlder, Consumer<String> out)
-      throws IOException, InterruptedException {
+  public static void restoreMissing(Manifest restored, S3Flags s3, Optional<String> base, boolean allowsOlder,
+      Consumer<String> out) throws IOException, InterruptedException {
     var layout = MachineLayout.SYSTEM;
     var settings = s3.or(s3Settings(layout.config()));
     try (var server = ServerRing.read(List.of(Installation.read(layout).adminKubeconfig()), "keelson")) {
-      new MissingVolumes(new Restoring(new RestClient(server), settings, base, allowsOlder, out), SystemTime.CLOCK)
-          .restore();
+      new MissingVolumes(new Restoring(new RestClient(server), settings, base, allowsOlder, out), SystemTime.CLOCK,
+          Optional.of(restored)).restore();
     } catch (Refusal | Unreachable failed) {
       throw new UserError("the cluster is restored, but not its volumes (" + Causes.of(failed) + "): run \"keelson"
           + " volumes restore --missing\"", failed);

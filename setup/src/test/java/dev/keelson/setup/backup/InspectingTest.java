@@ -34,7 +34,7 @@ final class InspectingTest {
   private Manifest save(String cluster, int year, long revision) throws IOException {
     var secret = BackupSecret.ofToken(JoinToken.forServers(new SecureRandom()));
     var manifest =
-        new Manifest(cluster, "1", year + "-01-01T00:00:00Z", revision, "1", "m1", "", secret.tokenId(), 0);
+        new Manifest(cluster, "1", year + "-01-01T00:00:00Z", revision, "1", "m1", "", secret.tokenId(), 0, 0);
     try (var out = Files.newOutputStream(directory.resolve(BackupNames.of(manifest)))) {
       BackupWriter.write(out, manifest, secret, new Contents(Map.of(), Map.of(), Map.of()),
           body -> body.write(new byte[1]));

@@ -124,7 +124,7 @@ final class RecoveryTest {
     keys.put(JoinToken.SERVER_FILE, token.text() + "\n");
     try (var out = Files.newOutputStream(file)) {
       BackupWriter.write(out,
-          new Manifest("c", "1", FakeCluster.START.toString(), 4, "1", "m1", "manual", secret.tokenId(), 0), secret,
+          new Manifest("c", "1", FakeCluster.START.toString(), 4, "1", "m1", "manual", secret.tokenId(), 0, 0), secret,
           new Contents(keys, Map.of("config.yaml", config), named), body -> body.write(dump));
     }
     return file.toString();

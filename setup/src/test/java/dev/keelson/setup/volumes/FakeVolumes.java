@@ -31,6 +31,7 @@ public final class FakeVolumes implements Transport {
   public final RestClient client = new RestClient(this);
   public final List<Transfer> transfers = new ArrayList<>();
   public boolean transfersFail;
+  boolean refusesConfigMaps;
   /** Its pods stop only when the next transfer has begun. */
   public String slowClaim = "";
 
@@ -130,6 +131,9 @@ public final class FakeVolumes implements Transport {
     if (request.method().equals("GET")) {
       return new Answer(objects.containsKey(path) ? 200 : 404,
           objects.getOrDefault(path, Yaml.object("{kind: Status, code: 404, reason: NotFound}")));
+    }
+    if (refusesConfigMaps && parts[0].equals("configmaps")) {
+      return new Answer(500, Yaml.object("{kind: Status, code: 500, message: failed calling webhook}"));
     }
     var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
     put(parts[0], parts[0].equals("persistentvolumes") ? finish(PersistentVolume.of(body)).tree() : body);

@@ -301,14 +301,22 @@ final class VolumesCommandTest {
   /** The backup began at noon of that day, and was taken on the fifth. */
   private void restoreStore(String reason, int day) {
     api.node("n1", true);
-    new RestoredBackup(api.client).record(new Manifest("", "", "2027-01-05T00:00:00Z", 1, "", "", reason, "",
-        Instant.parse("2027-01-0" + day + "T12:00:00Z").getEpochSecond()));
+    new RestoredBackup(api.client).record(manifest(reason, day));
+  }
+
+  private static Manifest manifest(String reason, int day) {
+    return new Manifest("", "", "2027-01-05T00:00:00Z", 1, "", "", reason, "",
+        Instant.parse("2027-01-0" + day + "T12:00:00Z").getEpochSecond(), Manifest.ownerId("me"));
+  }
+
+  private void backUpAsOther(String base) {
+    new Catalog(api.client).add(api.client.get(PersistentVolume.TYPE, ObjectKey.of("pv-db")), Map.of(),
+        new Copy("db4", "2027-01-04T00:00:00Z", base, "other", "n1", 1 << 30, false));
   }
 
   @Test
   void a_restored_store_accepts_its_own_snapshot_below_that_of_another_server() throws Exception {
-    new Catalog(api.client).add(api.client.get(PersistentVolume.TYPE, ObjectKey.of("pv-db")), Map.of(),
-        new Copy("db4", "2027-01-04T00:00:00Z", "/mnt", "other", "n1", 1 << 30, false));
+    backUpAsOther("/mnt");
     restoreStore("manual", 2);
     restoreMissing(false);
     assertEquals(List.of(restore("pv-db", "db4", "db3")), work());
@@ -323,5 +331,55 @@ final class VolumesCommandTest {
     restoreStore(reason, 2);
     restoreMissing(false);
     assertEquals(List.of(restore("pv-db", "db3")), work());
+  }
+
+  @Test
+  void a_restored_store_accepts_no_snapshot_from_before_its_own() throws Exception {
+    backUpAsOther("/mnt");
+    api.backUp("db", 5);
+    restoreStore("manual", 2);
+    restoreMissing(false);
+    assertEquals(List.of(restore("pv-db", "db5")), work());
+  }
+
+  @Test
+  void a_restored_store_takes_its_own_snapshot_if_a_newer_one_is_in_another_repository() throws Exception {
+    backUpAsOther("/other");
+    restoreStore("manual", 2);
+    restoreMissing(false);
+    assertEquals(List.of(restore("pv-db", "db3")), work());
+  }
+
+  @Test
+  void the_snapshot_of_another_server_does_not_complete_a_backup() {
+    backUpAsOther("/mnt");
+    restoreStore("incomplete", 3);
+    assertThrows(UserError.class, () -> restoreMissing(false));
+    assertEquals(List.of(), work());
+  }
+
+  @Test
+  void an_incomplete_backup_of_an_earlier_release_is_restored_with_a_notice() throws Exception {
+    api.node("n1", true);
+    new RestoredBackup(api.client).record(new Manifest("", "", "2027-01-05T00:00:00Z", 1, "", "", "incomplete", "", 0,
+        0));
+    restoreMissing(false);
+    assertPrinted("which volumes it lacks; this one's snapshot is of 2027-01-03T00:00:00Z");
+    assertEquals(List.of(restore("pv-db", "db3")), work());
+  }
+
+  @Test
+  void a_restore_knows_its_backup_although_the_cluster_refuses_to_note_it() {
+    api.node("n1", true);
+    api.refusesConfigMaps = true;
+    var backup = manifest("incomplete", 3);
+    ServerVolumes.note(api.client, backup, out::write);
+    assertPrinted("Warning: failed to note the backup");
+    var restoring = new Restoring(api.client, new S3Flags(), Optional.empty(), false, out::write);
+    assertThrows(UserError.class, new MissingVolumes(restoring, () -> {
+      now = now.plusSeconds(60);
+      return now;
+    }, Optional.of(backup))::restore);
+    assertPrinted("is incomplete, and has only the earlier snapshot");
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
 import dev.keelson.store.model.Bytes;
@@ -41,6 +42,8 @@ final class IncompleteBackupTest implements VolumeBackups {
   private final CountDownLatch copying = new CountDownLatch(1);
   private CountDownLatch mayFinish = new CountDownLatch(0);
   private Optional<String> loss = Optional.empty();
+  private boolean checkFails;
+  private final List<Long> rounds = new ArrayList<>();
   private Instant reusedSince = Instant.MIN;
   private List<Instant> retainedTimes = List.of();
 
@@ -63,6 +66,10 @@ final class IncompleteBackupTest implements VolumeBackups {
 
   @Override
   public Checked check(VolumeSettings settings, Series series) {
+    rounds.add(series.round());
+    if (checkFails) {
+      throw new UserError("the cluster does not respond");
+    }
     return new Checked(loss, List.of());
   }
 
@@ -245,5 +252,26 @@ final class IncompleteBackupTest implements VolumeBackups {
       mayFinish.countDown();
     }
     assertEquals("manual", command.get().manifest().reason());
+  }
+
+  @Test
+  void the_last_checked_backup_stays_until_another_is_checked() throws Exception {
+    tickAfter(Duration.ZERO);
+    var checked = Path.of(schedule.lastGood().orElseThrow().file());
+    checkFails = true;
+    tickAfter(INTERVAL);
+    tickAfter(INTERVAL);
+    assertEquals(3, tickAfter(INTERVAL).size());
+    assertTrue(Files.exists(checked));
+    checkFails = false;
+    assertEquals(2, tickAfter(RETRY).size());
+  }
+
+  @Test
+  void the_server_counts_its_checks_and_names_the_owner_of_its_copies() throws Exception {
+    tickAfter(Duration.ZERO);
+    tickAfter(INTERVAL);
+    assertEquals(List.of(0L, 1L), rounds);
+    assertEquals(Manifest.ownerId(owners.getLast()), schedule.lastGood().orElseThrow().manifest().volumesOwner());
   }
 }

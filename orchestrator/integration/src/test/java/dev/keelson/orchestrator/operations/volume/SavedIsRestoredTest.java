@@ -299,7 +299,7 @@ final class SavedIsRestoredTest {
   }
 
   private VolumeBackups.Series series() {
-    return new VolumeBackups.Series(owner, retained.stream().map(StoreBackup::moment).toList(), Duration.ZERO);
+    return new VolumeBackups.Series(owner, retained.stream().map(StoreBackup::moment).toList(), Duration.ZERO, 0);
   }
 
   private void noteSaved(String line) {
@@ -330,7 +330,7 @@ final class SavedIsRestoredTest {
     var needed = backup.ledger().newest().stream().filter(entry -> backup.volumes().existing().contains(entry.volume()))
         .toList();
     var manifest =
-        new Manifest("", "", backup.moment().time().toString(), backup.moment().revision(), "", "", "", "", 0);
+        new Manifest("", "", backup.moment().time().toString(), backup.moment().revision(), "", "", "", "", 0, 0);
     if (run("backup verify", () -> new Verifier(cluster.client, new S3Flags(), SETTINGS.timeout(), log::add)
         .run(manifest, backup.volumes(), Verifier.Depth.READ))) {
       needed.forEach(entry -> assertTrue(isRestorable(entry), "verified, but cannot restore " + entry));

@@ -31,6 +31,8 @@ public final class BackupState {
   private static final String ATTEMPT = "attempt.json";
   private static final String REHEARSAL = "rehearsal.json";
   private static final String INCOMPLETE = "incomplete.json";
+  private static final String LAST_CHECKED = "last-checked.json";
+  private static final String CHECKS = "checks.json";
   private static final Duration LOCK_RETRY = Duration.ofMillis(200);
 
   private final Path member;
@@ -75,6 +77,32 @@ public final class BackupState {
 
   public Optional<Good> lastGood() {
     return read("last-good.json", Good.class);
+  }
+
+  /** The last good backup whose volumes were checked, while those of later ones were not. */
+  Optional<Good> lastChecked() {
+    return read(LAST_CHECKED, Good.class);
+  }
+
+  /** To be called before an unchecked backup becomes the last good one. */
+  void keepLastChecked() throws IOException {
+    var good = lastGood();
+    if (good.isPresent() && lastChecked().isEmpty()) {
+      write(LAST_CHECKED, good.get());
+    }
+  }
+
+  void clearLastChecked() throws IOException {
+    Files.deleteIfExists(directory.resolve(LAST_CHECKED));
+  }
+
+  /** How many scheduled checks of volumes this server has begun. */
+  long checks() {
+    return read(CHECKS, Long.class).orElse(0L);
+  }
+
+  void countCheck() throws IOException {
+    write(CHECKS, checks() + 1);
   }
 
   /** The last backup that is good or incomplete. */

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Takes backups of one server, by carrying out the steps of a {@link SavePlan}. The caller holds {@link #lock}. Bad
@@ -196,8 +197,9 @@ public final class Saver {
     var fingerprint = writer.fingerprint(targets, secret, contents);
     var directory = targets.directory().directory();
     state.requireDisk(directory);
+    long owner = since.equals(Instant.EPOCH) ? 0 : Manifest.ownerId(owner(targets));
     var saved =
-        writer.write(directory, secret, contents, reason, since, (draft, name) -> draft.keepAs(name).toString());
+        writer.write(directory, secret, contents, reason, since, owner, (draft, name) -> draft.keepAs(name).toString());
     state.record(BackupDisk.of(directory));
     return new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint);
   }
@@ -232,6 +234,9 @@ public final class Saver {
       loss = checked.loss().map(SavePlan.FoundLoss::new);
       if (loss.isEmpty()) {
         record(step, false);
+        if (step.coverage() instanceof SavePlan.Complete) {
+          state.clearLastChecked();
+        }
       } else if (step.coverage() instanceof SavePlan.Complete) {
         state.record(new Incomplete(step.backup(), true));
       }
@@ -257,6 +262,9 @@ public final class Saver {
       return checkVolumes(order, manifest);
     } catch (IOException | RuntimeException failed) {
       // The schedule repeats only this step, and the directory must not fill up while the bucket is unreachable.
+      if (order.targets().volumes().isPresent() && step.coverage() instanceof SavePlan.Complete) {
+        state.keepLastChecked();
+      }
       record(step, false);
       pruneDirectory(order.targets(), manifest);
       throw failed;
@@ -294,18 +302,22 @@ public final class Saver {
 
   private Checked checkVolumes(Order order, Manifest own) throws IOException, InterruptedException {
     var series = series(order, own);
-    return series.isEmpty() ? Checked.NOTHING : afterBackup(order)
+    if (series.isPresent() && !order.interval().isZero()) {
+      state.countCheck();
+    }
+    return series.isEmpty() ? Checked.NOTHING : afterBackup(order, own)
         .await(() -> volumes.orElseThrow().check(order.targets().volumes().orElseThrow(), series.get()));
   }
 
   private int pruneVolumes(Order order, Manifest own, Checked checked) throws IOException, InterruptedException {
     var series = series(order, own);
-    return series.isEmpty() ? 0 : afterBackup(order)
+    return series.isEmpty() ? 0 : afterBackup(order, own)
         .await(() -> volumes.orElseThrow().prune(order.targets().volumes().orElseThrow(), series.get(), checked));
   }
 
-  private Meanwhile afterBackup(Order order) {
-    return Meanwhile.afterBackup(locks, order.interval(), () -> saveInterim(order.targets()));
+  private Meanwhile afterBackup(Order order, Manifest own) {
+    return Meanwhile.afterBackup(locks, order.interval(),
+        () -> saveInterim(order.targets(), Instant.ofEpochSecond(own.volumesSince())));
   }
 
   /** Empty if the volumes are to be left alone. */
@@ -322,7 +334,7 @@ public final class Saver {
     if (bucket.isPresent()) {
       retained.addAll(new Retention(bucket.get(), own).moments());
     }
-    return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval()));
+    return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval(), state.checks()));
   }
 
   /** Saves a backup that retention leaves alone. {@code location} is a file, a directory or an {@code s3://} URL. */
@@ -357,7 +369,8 @@ public final class Saver {
     var lacking = copies ? copy(targets, VolumeBackups.PINNED, Moment.END, Duration.ZERO, () -> { })
         : Optional.<String>empty();
     var saved = writer.write(directory, secret, writer.files().contents(),
-        lacking.isEmpty() ? "manual" : Manifest.INCOMPLETE, began, keeper);
+        lacking.isEmpty() ? "manual" : Manifest.INCOMPLETE, began, copies ? Manifest.ownerId(VolumeBackups.PINNED) : 0,
+        keeper);
     if (lacking.isPresent()) {
       throw new UserError(SavePlan.incomplete(saved.location(), lacking.get()));
     }
@@ -384,8 +397,9 @@ public final class Saver {
   }
 
   private int prune(BackupTarget target, Manifest own, int keep, Optional<String> verified) throws IOException {
-    var deleted = new Retention(target, own)
-        .prune(keep, verified, state.lastGood().map(good -> BackupNames.of(good.manifest())));
+    var complete = Stream.concat(state.lastGood().stream(), state.lastChecked().stream())
+        .map(good -> BackupNames.of(good.manifest())).toList();
+    var deleted = new Retention(target, own).prune(keep, verified, complete);
     deleted.forEach(backup -> writer.progress().accept("Deleted " + target.location(BackupNames.of(backup))));
     return deleted.size();
   }

@@ -59,11 +59,12 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
    * The keys were read before the store is: a later change of them is in the store, and is applied at the start.
    *
    * @param since see {@link Manifest#volumesSince}
+   * @param owner see {@link Manifest#volumesOwner}
    */
-  Saver.Saved write(Path directory, BackupSecret secret, Contents contents, String reason, Instant since, Keeper keeper)
-      throws IOException, InterruptedException {
+  Saver.Saved write(Path directory, BackupSecret secret, Contents contents, String reason, Instant since, long owner,
+      Keeper keeper) throws IOException, InterruptedException {
     try (var store = source.open()) {
-      var manifest = manifest(store, reason, since, secret, directory);
+      var manifest = manifest(store, reason, since, owner, secret, directory);
       SecretKeys.require(contents, store, files.certDir());
       try (var draft = Draft.create(directory, BackupNames.prefix(manifest), space, progress)) {
         BackupWriter.write(draft, manifest, secret, contents, store::writeTo);
@@ -79,7 +80,8 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
     }
   }
 
-  private Manifest manifest(StoreState store, String reason, Instant since, BackupSecret secret, Path directory) {
+  private Manifest manifest(StoreState store, String reason, Instant since, long owner, BackupSecret secret,
+      Path directory) {
     var server = store.memberName().orElseThrow(() -> new UserError("the server in " + files.dataDirectory()
         + " does not have the data of its cluster yet: wait until it is ready"));
     var storeId = Long.toHexString(store.clusterId());
@@ -88,7 +90,7 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
         .map(namespace -> Namespace.of(namespace).uid()).filter(uid -> !uid.isEmpty()).orElse(storeId);
     for (Instant time = clock.instant().truncatedTo(ChronoUnit.SECONDS); ; time = time.plusSeconds(1)) {
       var manifest = new Manifest(cluster, storeId, time.toString(), store.revision(), Product.version(), server,
-          reason, secret.tokenId(), since.getEpochSecond());
+          reason, secret.tokenId(), since.getEpochSecond(), owner);
       var name = BackupNames.of(manifest);
       if (!Files.exists(directory.resolve(name)) && !Files.exists(directory.resolve(kept(name)))) {
         return manifest;

@@ -10,10 +10,13 @@ import dev.keelson.orchestrator.volume.data.BackupRecord;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The local volumes, and the age of their backups. Backups are optional, so a volume without one is no problem. */
@@ -26,9 +29,11 @@ public final class VolumeFindings implements Topic {
     catalog.forEach(backups -> newest(backups).ifPresent(time -> times.put(backups.volume(), time)));
     var problems = new HashMap<String, String>();
     catalog.forEach(backups -> problems.put(backups.volume(), backups.audit().problem()));
+    var live = new HashSet<String>();
     for (var volume : volumes) {
       var node = PersistentVolumes.localNode(volume);
       if (node.isPresent() && volume.status().phase() == PersistentVolumePhase.BOUND) {
+        live.add(volume.name());
         var claim = volume.spec().claimRef();
         var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())
             .put("node", node.get());
@@ -48,17 +53,33 @@ public final class VolumeFindings implements Topic {
     for (var backups : catalog) {
       if (!problems.getOrDefault(backups.volume(), "").isEmpty()) {
         // No later backup replaces it, so the cluster would stay degraded.
-        report.list("volumeWarnings").add("The last backup of the deleted claim " + backups.namespace() + "/"
+        report.list("volumeWarnings").add("A backup of the deleted claim " + backups.namespace() + "/"
             + backups.claim() + " is lost: " + backups.audit().problem() + ".");
       }
     }
-    unchecked(catalog, false).ifPresent(text -> report.problem(Health.DEGRADED, text));
-    unchecked(catalog, true).ifPresent(text -> report.list("volumeWarnings").add(text));
+    addUnchecked(report, catalog, live);
   }
 
-  private static Optional<String> unchecked(List<BackupRecord> catalog, boolean awaitsUpgrade) {
-    var found = catalog.stream()
-        .filter(each -> !each.audit().unchecked().isEmpty() && each.audit().awaitsUpgrade() == awaitsUpgrade).toList();
+  private static void addUnchecked(Report report, List<BackupRecord> catalog, Set<String> live) {
+    var problems = new ArrayList<BackupRecord>();
+    var warnings = new ArrayList<BackupRecord>();
+    for (var each : catalog) {
+      if (!each.audit().unchecked().isEmpty()) {
+        (live.contains(each.volume()) && !each.audit().awaitsUpgrade() ? problems : warnings).add(each);
+      }
+    }
+    unchecked(problems).ifPresent(text -> report.problem(Health.DEGRADED, text + remedy(problems.getFirst())));
+    unchecked(warnings).ifPresent(text -> report.list("volumeWarnings").add(text));
+  }
+
+  /** With all flags, because the settings may no longer choose any volume. */
+  private static String remedy(BackupRecord backups) {
+    return backups.copies().stream().findFirst().map(copy -> " To check them again, run \"keelson backup save"
+        + " --backup-volumes=namespace:" + backups.namespace() + " --backup-volumes-repository=" + copy.base() + "\".")
+        .orElse("");
+  }
+
+  private static Optional<String> unchecked(List<BackupRecord> found) {
     return found.stream().findFirst().map(first -> "The backups of the claim " + first.namespace() + "/" + first.claim()
         + (found.size() > 1 ? " and " + (found.size() - 1) + " more" : "") + " were not checked, and old ones stay: "
         + first.audit().unchecked() + ".");

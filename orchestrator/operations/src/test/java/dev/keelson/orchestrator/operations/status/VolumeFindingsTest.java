@@ -64,9 +64,19 @@ final class VolumeFindingsTest {
   void a_check_without_a_result_is_a_problem_except_during_an_upgrade() {
     Map.of(false, Health.DEGRADED, true, Health.HEALTHY).forEach((isOutdated, health) -> {
       var report = new Report(Instant.EPOCH);
-      VolumeFindings.add(report, List.of(), List.of(backups("a").withAudit(Audit.NONE.notChecked("why", isOutdated))));
+      VolumeFindings.add(report, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, "Bound")),
+          List.of(backups("a", "2027-01-01T00:00:00Z").withAudit(Audit.NONE.notChecked("why", isOutdated))));
+      assertEquals(!isOutdated, report.document().toString().contains("--backup-volumes-repository=/b"));
       assertEquals(health, report.health());
       assertEquals(isOutdated, new VolumeFindings().summary(report.document()).orElse("").endsWith("stay: why."));
     });
+  }
+
+  @Test
+  void a_check_without_a_result_only_warns_for_a_deleted_claim() {
+    var report = new Report(Instant.EPOCH);
+    VolumeFindings.add(report, List.of(), List.of(backups("a").withAudit(Audit.NONE.notChecked("why", false))));
+    assertEquals(Health.HEALTHY, report.health());
+    assertTrue(new VolumeFindings().summary(report.document()).orElseThrow().endsWith("stay: why."));
   }
 }

@@ -73,10 +73,10 @@ public final class Retention {
    * Keeps the newest backups, and always an intact one; deletes nothing if none is intact.
    *
    * @param verified the name of one that was just read back, which saves reading another
-   * @param complete the name of the newest one that has all chosen volumes, which stays too
+   * @param complete the names of the newest that have all chosen volumes, which stay too
    * @return those that were deleted
    */
-  public List<Manifest> prune(int keep, Optional<String> verified, Optional<String> complete) throws IOException {
+  public List<Manifest> prune(int keep, Optional<String> verified, List<String> complete) throws IOException {
     var backups =
         backups().stream().collect(Collectors.partitioningBy(each -> each.reason().equals(Manifest.INTERIM)));
     var regular = backups.getOrDefault(false, List.of());

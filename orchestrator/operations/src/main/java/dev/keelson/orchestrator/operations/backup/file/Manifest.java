@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.operations.backup.file;
 
 import dev.keelson.orchestrator.volume.data.Copy;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What a backup says about itself without its secret.
@@ -16,14 +18,17 @@ import java.util.stream.Stream;
  * @param server the name of the member whose state it has
  * @param reason such as "scheduled" or "manual"
  * @param tokenId of the server token that encrypts it; empty if a passphrase does
- * @param volumesSince in seconds since 1970; later snapshots of volumes count as this backup's. 0 if it has taken none
+ * @param volumesSince in seconds since 1970; its owner's later snapshots are this backup's. 0 if it has taken none
+ * @param volumesOwner the {@link #ownerId} of its snapshots; a number, because earlier manifests may lack only those
  */
 public record Manifest(String cluster, String storeClusterId, String time, long revision, String version,
-    String server, String reason, String tokenId, long volumesSince) {
+    String server, String reason, String tokenId, long volumesSince, long volumesOwner) {
   /** The reason of a backup that lacks a chosen volume. */
   public static final String INCOMPLETE = "incomplete";
   /** The reason of a backup that is saved while volumes take long. It lasts until the next backup. */
   public static final String INTERIM = "interim";
+  /** Explains {@link #lacksVolumes} to the user. */
+  public static final String LACK = "some chosen volumes have only an earlier snapshot, or none";
 
   public Manifest {
     var _ = Instant.parse(time);
@@ -38,20 +43,38 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
     return reason.equals(INCOMPLETE) || reason.equals(INTERIM);
   }
 
-  /** Whether some server has saved the copy while this backup was being taken. */
-  public boolean covers(Copy copy) {
-    var saved = Instant.parse(copy.time());
-    return volumesSince > 0 && saved.getEpochSecond() > volumesSince && !saved.isAfter(taken());
+  /** Whether it is an incomplete backup of 0.2.0, which does not tell which volumes it lacks. */
+  public boolean lacksUnknownVolumes() {
+    return reason.equals(INCOMPLETE) && volumesSince == 0;
+  }
+
+  /** Stands for a {@link Copy#server}. */
+  public static long ownerId(String owner) {
+    return UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+  }
+
+  /** The copy that this backup has taken. Only its time is from the same clock as the manifest's. */
+  public Optional<Copy> ownCopy(List<Copy> newestFirst) {
+    return newestFirst.stream().filter(copy -> ownerId(copy.server()) == volumesOwner).filter(copy -> {
+      var saved = Instant.parse(copy.time());
+      return saved.getEpochSecond() > volumesSince && !saved.isAfter(taken());
+    }).findFirst();
   }
 
   /**
-   * The copies that stand for this backup: the newest, and each owner's that it covers. Its own is among them, and is
-   * the only one that retention keeps for it.
+   * The copies that stand for this backup: each owner's newest that was catalogued after its own, and then its own,
+   * the only one that retention keeps for it. Without an own copy, it is the newest.
    */
   public List<Copy> choices(List<Copy> newestFirst) {
+    var own = ownCopy(newestFirst);
+    if (own.isEmpty()) {
+      return newestFirst.stream().limit(1).toList();
+    }
     var owners = new HashSet<String>();
-    return Stream.concat(newestFirst.stream().limit(1), newestFirst.stream().filter(this::covers))
-        .filter(copy -> owners.add(copy.server())).toList();
+    var choices = newestFirst.subList(0, newestFirst.indexOf(own.get()) + 1).stream()
+        .filter(copy -> owners.add(copy.server()) || copy.equals(own.get())).toList();
+    // A restore reads one repository, so it could not fall back from another to its own.
+    return choices.stream().allMatch(copy -> copy.base().equals(own.get().base())) ? choices : List.of(own.get());
   }
 
   public boolean needsPassphrase() {

@@ -34,7 +34,9 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
   /** See {@link VolumeBackups#check}. */
   public Checked run() throws InterruptedException {
     var holders = Holders.list(client);
-    var due = new Catalog(client).all().stream()
+    var all = new Catalog(client).all();
+    forgetGapsElsewhere(all);
+    var due = all.stream()
         .filter(whole -> whole.copies().stream().anyMatch(this::isHere) && !holders.busy().contains(whole.volume()))
         .toList();
     Repository repository;
@@ -53,7 +55,7 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
       var record = whole.withCopies(whole.copies().stream().filter(this::isHere).toList());
       try {
         var gaps = new ArrayList<Gap>();
-        var survey = survey(record, holders, repository, gaps);
+        var survey = survey(record, round(whole), holders, repository, gaps);
         var plan = AuditPlan.of(record, survey, series, restore);
         if (plan.isNews()) {
           losses.add(Pruner.claim(record) + ": " + plan.audit().problem());
@@ -76,6 +78,21 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
     return copy.base().equals(settings.base());
   }
 
+  /** Perhaps nobody checks such a repository any more. A server that does records the gap again. */
+  private void forgetGapsElsewhere(List<BackupRecord> all) {
+    for (var whole : all) {
+      if (!series.interval().isZero() && !whole.audit().unchecked().isEmpty()
+          && whole.copies().stream().noneMatch(this::isHere)) {
+        new Catalog(client).audit(whole.volume(), audit -> audit.notChecked("", false));
+      }
+    }
+  }
+
+  /** Every server advances the catalog's round, so with a repository of its own each would skip parts of it. */
+  private long round(BackupRecord whole) {
+    return whole.copies().stream().allMatch(this::isHere) ? whole.audit().round() : series.round();
+  }
+
   /** Keeps what is known about the snapshots in other places. */
   private Audit merge(BackupRecord whole, Audit here, List<Gap> gaps) {
     var elsewhere = whole.copies().stream().filter(copy -> !isHere(copy)).map(Copy::snapshot)
@@ -85,12 +102,12 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
         here.round(), gap.cause(), gap.isOutdated());
   }
 
-  private Survey survey(BackupRecord record, Holders holders, Repository repository, List<Gap> gaps)
+  private Survey survey(BackupRecord record, long round, Holders holders, Repository repository, List<Gap> gaps)
       throws InterruptedException {
     var survey = new Survey(new HashMap<>(), new LinkedHashMap<>());
     record.copies().forEach(copy -> survey.holders().put(copy.snapshot(), holders.of(record.volume(), copy)));
     var audit = record.audit();
-    var read = audit.reread().isEmpty() ? AuditPlan.part(series.interval(), audit.round()) : audit.reread();
+    var read = audit.reread().isEmpty() ? AuditPlan.part(series.interval(), round) : audit.reread();
     var asked = new HashSet<String>();
     for (var copy : record.copies()) {
       var node = holders.of(record.volume(), copy);

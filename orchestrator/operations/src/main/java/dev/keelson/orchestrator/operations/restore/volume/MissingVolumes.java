@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
@@ -38,11 +39,18 @@ public final class MissingVolumes {
   private final RestClient client;
   private final Consumer<String> out;
   private final InstantSource clock;
+  private final Optional<Manifest> restored;
   private final List<LocalClaim> started = new ArrayList<>();
   private final List<List<LocalClaim>> groups = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
 
   public MissingVolumes(Restoring restoring, InstantSource clock) {
+    this(restoring, clock, Optional.empty());
+  }
+
+  /** {@code restored} is the backup of the store, if the caller has just restored it. */
+  public MissingVolumes(Restoring restoring, InstantSource clock, Optional<Manifest> restored) {
+    this.restored = restored;
     this.restoring = restoring;
     this.client = restoring.client();
     this.out = restoring.out();
@@ -166,10 +174,12 @@ public final class MissingVolumes {
       fail(claim, "it was moved, restored or deleted meanwhile; check it with \"keelson volumes\"");
       return;
     }
-    var store = new RestoredBackup(client).of(from);
-    if (!restoring.allowsOlder()
-        && store.filter(backup -> backup.lacksVolumes() && from.copies().stream().noneMatch(backup::covers))
-            .isPresent()) {
+    var store = new RestoredBackup(client).of(from, restored);
+    if (store.filter(Manifest::lacksUnknownVolumes).isPresent()) {
+      out.accept(claim.key() + ": the restored backup of " + store.get().time() + " is incomplete, and does not tell"
+          + " which volumes it lacks; this one's snapshot is of " + from.copies().getFirst().time());
+    } else if (!restoring.allowsOlder()
+        && store.filter(backup -> backup.lacksVolumes() && backup.ownCopy(from.copies()).isEmpty()).isPresent()) {
       fail(claim, "the restored backup of " + store.get().time() + " is incomplete, and has only the earlier snapshot"
           + " of " + from.copies().getFirst().time() + "; restore a complete backup, or add --allow-older");
       return;

@@ -26,10 +26,14 @@ public record RestoredBackup(RestClient client) {
         : client.create(ConfigMap.TYPE, KEY.namespace(), map);
   }
 
-  /** Empty if the cluster was not restored, or the volume has been backed up since. */
-  Optional<Manifest> of(BackupRecord record) {
-    return client.find(ConfigMap.TYPE, KEY)
-        .flatMap(map -> Records.decode(map.data().getOrZero(MANIFEST).getBytes(UTF_8), Manifest.class))
+  /**
+   * Empty if the cluster was not restored, or the volume has been backed up since.
+   *
+   * @param known the backup, if the caller has just restored it; the cluster may have refused to record it
+   */
+  Optional<Manifest> of(BackupRecord record, Optional<Manifest> known) {
+    return known.or(() -> client.find(ConfigMap.TYPE, KEY)
+            .flatMap(map -> Records.decode(map.data().getOrZero(MANIFEST).getBytes(UTF_8), Manifest.class)))
         .filter(manifest -> Moment.of(manifest).includes(record.copies().getFirst()));
   }
 }

@@ -52,7 +52,7 @@ final class PrunePlanTest {
   }
 
   private static VolumeBackups.Series series(List<Moment> retained) {
-    return new VolumeBackups.Series("me", retained, Duration.ZERO);
+    return new VolumeBackups.Series("me", retained, Duration.ZERO, 0);
   }
 
   private static String outcome(List<Copy> copies, Map<String, String> intact, String reported, List<Moment> retained,

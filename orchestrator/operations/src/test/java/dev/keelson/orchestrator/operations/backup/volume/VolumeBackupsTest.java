@@ -144,14 +144,15 @@ final class VolumeBackupsTest implements Transport {
   private record Pruned(int deleted, Optional<String> loss) {}
 
   private Pruned prune(Moment... retained) throws Exception {
-    var series = new VolumeBackups.Series("me", List.of(retained), Duration.ofHours(6));
+    var series = new VolumeBackups.Series("me", List.of(retained), Duration.ofHours(6), 41);
     var checked = new Checker(client, settings("all"), series, _ -> { }).run();
     return new Pruned(new Pruner(client, settings("all"), series, _ -> { }).run(checked), checked.loss());
   }
 
   /** Of a backup that began at the start, and is taken now. */
   private Manifest manifest() {
-    return new Manifest("", "", now.toString(), revision, "", "", "manual", "", START.getEpochSecond());
+    return new Manifest("", "", now.toString(), revision, "", "", "manual", "", START.getEpochSecond(),
+        Manifest.ownerId("me"));
   }
 
   private BackupRecord record() {
@@ -369,5 +370,24 @@ final class VolumeBackupsTest implements Transport {
     assertEquals(Audit.NONE.notChecked(cause, !isUpgraded), record().audit());
     prune();
     assertEquals("", record().audit().unchecked());
+  }
+
+  @Test
+  void with_a_repository_for_each_server_the_part_to_read_follows_the_servers_own_count() throws Exception {
+    node("n1");
+    var volume = claim("a", "n1", "");
+    copy("all", Instant.MAX);
+    new Catalog(client).add(volume, Map.of(), new Copy("0000000b", now.toString(), "/b", "other", "n1", 1, false));
+    prune();
+    assertEquals("42/120", jobs.getLast().items().getFirst().handling().read());
+  }
+
+  @Test
+  void a_check_without_a_verdict_is_forgotten_when_the_schedule_uses_another_repository() throws Exception {
+    var catalog = new Catalog(client);
+    catalog.add(claim("a", "n1", ""), Map.of(), new Copy("0000000b", now.toString(), "/old", "me", "n1", 1, false));
+    catalog.audit("pv-a", audit -> audit.notChecked("why", false));
+    prune();
+    assertEquals(Audit.NONE, record().audit());
   }
 }
