@@ -295,7 +295,9 @@ final class VolumesCommandTest {
   void a_failed_restore_offers_the_older_backup() {
     api.transfersFail = true;
     assertNotEquals(0, run("restore shop/db"));
-    assertPrinted("--allow-older takes the newest that still exists, and --snapshot=db1");
+    assertPrinted("if it is gone, --allow-older takes the newest that exists");
+    assertNotEquals(0, run("restore shop/db --allow-older"));
+    assertPrinted("--snapshot=db1 takes the one of");
   }
 
   /** The backup began at noon of that day, and was taken on the fifth. */

@@ -84,9 +84,10 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
       new Moving(client, out).followCopy(volume);
       return volume;
     } catch (IOException failed) {
-      throw allowsOlder || usable.size() == 1 ? failed : new IOException(failed.getMessage() + "; if that backup is"
-          + " lost or damaged, --allow-older takes the newest that still exists, and --snapshot="
-          + usable.get(1).snapshot() + " the one of " + usable.get(1).time(), failed);
+      throw usable.size() == 1 ? failed : new IOException(failed.getMessage() + "; if that backup is damaged, \"keelson"
+          + " backup verify\" finds the intact ones, and --snapshot=" + usable.get(1).snapshot() + " takes the one of "
+          + usable.get(1).time() + (allowsOlder ? "" : "; if it is gone, --allow-older takes the newest that exists"),
+          failed);
     }
   }
 
