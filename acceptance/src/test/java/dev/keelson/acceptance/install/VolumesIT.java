@@ -180,6 +180,7 @@ final class VolumesIT {
     cluster.createClaim("grown", "local-sized", "64Mi");
     server.succeeds("""
         kubectl apply -f - <<END
+        ---
         {apiVersion: apps/v1, kind: Deployment, metadata: {name: grown}, spec: {selector: {matchLabels: {app: grown}},
           template: {metadata: {labels: {app: grown}}, spec: {terminationGracePeriodSeconds: 5,
             containers: [{name: c, image: "busybox:1.36", command: [sleep, 1d],
