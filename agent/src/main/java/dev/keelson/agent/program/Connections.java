@@ -4,6 +4,7 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.balancer.BalancerAddresses;
 import dev.keelson.agent.network.balancer.BalancerSettings;
 import dev.keelson.agent.network.firewall.RuleReporter;
+import dev.keelson.agent.network.peer.PathEnds;
 import dev.keelson.agent.network.peer.PeerMonitor;
 import dev.keelson.agent.network.peer.PeerMonitor.Verdicts;
 import dev.keelson.agent.network.podnetwork.NetworkSettings;
@@ -29,9 +30,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Everything that connects pods: network, services, policies and DNS of a node. */
 final class Connections {
@@ -103,19 +102,16 @@ final class Connections {
   }
 
   private Consumer<Verdicts> avoidance(ServiceProxy proxy, BalancerAddresses balancer, TypedInformer<Node> nodes) {
-    var silent = new AtomicReference<Set<String>>(Set.of());
+    var ends = new PathEnds(settings.name(), names -> checkServersOn(names, nodes));
     return now -> {
       proxy.avoid(now.silentNetworks());
       balancer.follow(now.silentNodes(), now.respondingNodes());
-      silent.getAndSet(now.silentNodes()).stream().filter(now.respondingNodes()::contains)
-          .forEach(returned -> checkServersAtEnds(returned, nodes));
+      ends.accept(now);
     };
   }
 
-  /** After a partition, TCP may wait for many seconds before it retransmits, and the watches with it. */
-  private void checkServersAtEnds(String peer, TypedInformer<Node> nodes) {
-    var ends = Stream.of(peer, settings.name()).flatMap(name -> nodes.lister().get(ObjectKey.of(name)).stream())
-        .toList();
+  private void checkServersOn(Set<String> names, TypedInformer<Node> nodes) {
+    var ends = names.stream().flatMap(name -> nodes.lister().get(ObjectKey.of(name)).stream()).toList();
     settings.cluster().servers().learned().suspect(url -> ends.stream().anyMatch(node -> Machines.hosts(node, url)));
   }
 
