@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,11 +139,13 @@ public final class BalancerAddresses implements AutoCloseable {
     var seen = peers;
     var unreachable =
         Shares.brokenPaths(PeerReports.unreachable(all), settings.nodeName(), seen.silent, seen.responding);
+    var lost = all.stream().filter(node -> seen.silent.contains(node.name()) && !node.status().isTrue("Ready"))
+        .map(Node::name).collect(Collectors.toSet());
     var places = new HashMap<String, AddressProbe.Place>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
-        var alive = Shares.candidates(address, all);
         var slices = services.slices(key);
+        var alive = Shares.isStranded(slices, lost) ? Set.<String>of() : Shares.candidates(address, all);
         var line = Shares.line(address, service, slices, Shares.reaching(slices, alive, unreachable));
         int place = line.indexOf(settings.nodeName());
         if (place > 0) {

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,6 +91,16 @@ final class Shares {
       }
     });
     return reaching.isEmpty() ? nodes : reaching;
+  }
+
+  /**
+   * Whether the endpoints that could serve are all on lost nodes. Those may only be cut off, and announce the address
+   * themselves. A node that could only refuse the clients must not draw them away.
+   *
+   * @param lost the nodes that are not Ready, and that this node cannot reach
+   */
+  static boolean isStranded(Collection<EndpointSlice> slices, Set<String> lost) {
+    return lost.containsAll(hosts(slices)) && !Collections.disjoint(lost, hosts(slices, _ -> true));
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
 import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import dev.keelson.orchestrator.types.discovery.v1.Endpoint;
+import dev.keelson.orchestrator.types.discovery.v1.EndpointConditions;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,16 @@ final class SharesTest {
     var unreachable = Map.of("a", Set.of("c", "d"), "b", Set.of("c", "d"), "c", Set.of("a", "b", "d"));
     assertEquals(expected,
         String.join(" ", new TreeSet<>(Shares.reaching(List.of(slice), Set.of("a", "b", "c"), unreachable))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lost, '', true", "'', lost, true", "'', lost a, true", "a, lost, false", "'', a, false", "'', '', false"})
+  void a_service_is_stranded_if_only_lost_nodes_can_serve_it(String ready, String unready, boolean expected) {
+    var slice = EndpointSlice.create();
+    Map.of(true, ready, false, unready).forEach((isReady, hosts) -> Stream.of(hosts.split(" ", -1))
+        .filter(host -> !host.isEmpty()).forEach(host -> slice.editEndpoints()
+            .add(Endpoint.empty().setNodeName(host).setConditions(EndpointConditions.empty().setReady(isReady)))));
+    assertEquals(expected, Shares.isStranded(List.of(slice), Set.of("lost")));
   }
 
   @Test

@@ -119,6 +119,24 @@ class SuccessionTest {
     awaitAnnouncer(first);
   }
 
+  @Test
+  void an_owner_leaves_the_clients_to_a_lost_node_until_it_has_an_endpoint_itself() throws Exception {
+    api.put(NODES, SampleCluster.read("{metadata: {name: 'lost'}}"));
+    new SampleCluster().service("web", SPEC, STATUS)
+        .endpoint(80, "10.244.9.2", "nodeName: 'lost', conditions: {ready: false}").put(api);
+    Objects.requireNonNull(agents.get(owner)).follow(Set.of("lost"), Set.of());
+    var device = new Device(network.machine(owner).tools());
+    while (!device.present().isEmpty()) {
+      LockSupport.parkNanos(50_000_000);
+    }
+
+    new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.3", "nodeName: '" + owner + "'").put(api);
+    while (device.present().isEmpty()) {
+      LockSupport.parkNanos(50_000_000);
+    }
+    assertEquals(Set.of(ADDRESS), device.present());
+  }
+
   /** The owner's view never changes here, so only the other node can correct the clients. */
   @Test
   void a_node_that_leaves_the_line_of_an_address_points_the_clients_to_its_holder() throws Exception {
