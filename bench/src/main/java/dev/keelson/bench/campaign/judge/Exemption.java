@@ -13,6 +13,8 @@ public enum Exemption {
   STALL,
   /** A renewal of the lease that was under way when a machine fell silent arrives when it sends again. */
   LATE,
+  /** A server that loses packets keeps its roles, and each write through it waits for TCP's retransmissions. */
+  LOSS,
   /** A machine that reaches only outside clients cannot tell that from the death of the others. */
   SPLIT,
   /** The new holder of an address does not know the connections of the old one, and resets them. */

@@ -14,6 +14,7 @@ final class ShortageExemptions {
   private static final long SECOND_FENCING = 35_000;
   private static final long FENCING = 33_000;
   private static final long STALL_REPORT = 25_000;
+  private static final long RETRANSMISSIONS = 15_000;
 
   private ShortageExemptions() {}
 
@@ -25,6 +26,10 @@ final class ShortageExemptions {
     }
     if (app == App.FENCED && mayHaveRenewedLate(shortage, limit)) {
       return Optional.of(Exemption.LATE);
+    }
+    if (shortage.stream().anyMatch(Moment::hasLoss)
+        && shortage.getLast().time() - shortage.getFirst().time() <= limit + RETRANSMISSIONS) {
+      return Optional.of(Exemption.LOSS);
     }
     return Optional.of(Exemption.STALL).filter(_ -> explains(shortage, app, limit,
         fault -> fault.injected() >= recent

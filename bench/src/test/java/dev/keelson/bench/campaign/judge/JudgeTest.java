@@ -127,7 +127,14 @@ final class JudgeTest {
   @Test
   void the_time_for_a_replacement_starts_again_when_a_usable_node_is_lost() {
     assertFalse(scene().moves(SINGLE, 10, 2, 55).fault(Kind.RUNTIME_FREEZE, 3, 30, 60).breaks(REPLACEMENT));
-    assertTrue(scene().moves(SINGLE, 10, 2, 55).fault(Kind.LOSS, 3, 30, 60).breaks(REPLACEMENT));
+    assertTrue(scene().moves(SINGLE, 10, 2, 57).fault(Kind.LOSS, 3, 30, 60).breaks(REPLACEMENT));
+  }
+
+  @Test
+  void packet_loss_may_delay_a_replacement_by_fifteen_seconds() {
+    assertTrue(scene().moves(SINGLE, 10, 2, 50).fault(Kind.LOSS, 3, 5, 65).isExemptFrom(REPLACEMENT));
+    assertTrue(scene().moves(SINGLE, 10, 2, 57).fault(Kind.LOSS, 3, 5, 65).breaks(REPLACEMENT));
+    assertTrue(scene().moves(SINGLE, 10, 2, 50).fault(Kind.LOSS, 3, 55, 65).breaks(REPLACEMENT));
   }
 
   @Test
