@@ -71,7 +71,7 @@ final class ClusterCheck {
         FailoverFindings.addEvents(report, servers.start(view.url(), () -> client.read(NODE_WARNINGS))
             .thenApply(list -> list.path("items").valueStream().map(Event::of).toList())
             .exceptionally(_ -> List.of()).join());
-        addVolumes(report, servers, view.url());
+        addVolumes(report, servers, view);
         addUpgrade(report, servers, view.url());
       }
       Topic.all().forEach(topic -> topic.check(report, view));
@@ -83,12 +83,13 @@ final class ClusterCheck {
   }
 
   /** A user who may see the status need not be allowed to list them, so a refusal is no problem. */
-  private static void addVolumes(Report report, Servers servers, String url) {
+  private static void addVolumes(Report report, Servers servers, ServerView view) {
+    var url = view.url();
     var client = servers.client(url);
     var volumes = servers.start(url, () -> client.list(PersistentVolume.TYPE, Selection.ALL));
     var catalog = servers.start(url, () -> new Catalog(client).all());
     try {
-      VolumeFindings.add(report, volumes.join(), catalog.join());
+      VolumeFindings.add(report, view, volumes.join(), catalog.join());
     } catch (CompletionException failed) {
       report.document().put("volumesError", Servers.failure(failed));
     }

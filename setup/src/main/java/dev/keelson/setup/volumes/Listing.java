@@ -114,7 +114,7 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
         backups.records().stream().flatMap(record -> record.copies().stream().map(copy -> List.of(copy.time(),
             copy.snapshot(), copy.node(), copy.base() + "/" + record.volume(),
             backups.isCurrent(record) ? "current" : "deleted", size(requireNonNullElse(copy.usedBytes(), -1L)),
-            record.audit().lost().contains(copy.snapshot()) ? "Lost" : "Saved"))));
+            record.isLost(copy) ? "Lost" : "Saved"))));
   }
 
   private static String table(List<String> header, Stream<List<String>> body) {

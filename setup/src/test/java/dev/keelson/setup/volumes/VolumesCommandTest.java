@@ -92,7 +92,7 @@ final class VolumesCommandTest {
 
   @Test
   void plain_restic_gets_the_repository_and_the_password() {
-    new Catalog(api.client).audit("pv-db", _ -> new Audit(List.of("db1"), "", "", 0));
+    new Catalog(api.client).audit("pv-db", "/mnt", _ -> new Audit(List.of("db1"), "", "", 0));
     run("backups shop/db");
     assertPrinted("USED     STATE\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  3.0 KiB  Saved\n");
     assertPrinted("1.0 KiB  Lost\n");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
@@ -43,7 +44,6 @@ final class IncompleteBackupTest implements VolumeBackups {
   private CountDownLatch mayFinish = new CountDownLatch(0);
   private Optional<String> loss = Optional.empty();
   private boolean checkFails;
-  private final List<Long> rounds = new ArrayList<>();
   private Instant reusedSince = Instant.MIN;
   private List<Instant> retainedTimes = List.of();
 
@@ -66,7 +66,6 @@ final class IncompleteBackupTest implements VolumeBackups {
 
   @Override
   public Checked check(VolumeSettings settings, Series series) {
-    rounds.add(series.round());
     if (checkFails) {
       throw new UserError("the cluster does not respond");
     }
@@ -268,10 +267,11 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Test
-  void the_server_counts_its_checks_and_names_the_owner_of_its_copies() throws Exception {
+  void the_server_names_its_repository_and_the_owner_of_its_copies() throws Exception {
     tickAfter(Duration.ZERO);
-    tickAfter(INTERVAL);
-    assertEquals(List.of(0L, 1L), rounds);
+    var report = JsonNodeFactory.instance.objectNode();
+    new BackupReport(schedule, () -> server.now).addTo(report);
+    assertEquals("/volumes", report.path("backup").path("volumesRepository").asText());
     assertEquals(Manifest.ownerId(owners.getLast()), schedule.lastGood().orElseThrow().manifest().volumesOwner());
   }
 }

@@ -217,7 +217,7 @@ final class SavedIsRestoredTest {
     var harm = pick(List.of(Pack.values()));
     log.add("* snapshot " + entry.snapshot() + " is " + (harm == Pack.GOOD ? "deleted" : harm));
     boolean isReported = new Catalog(cluster.client).all().stream()
-        .anyMatch(record -> record.audit().lost().contains(entry.snapshot()));
+        .anyMatch(record -> record.audit(SETTINGS.base()).lost().contains(entry.snapshot()));
     isLossUnreported |= harm == Pack.GOOD && !isReported && isRestorable(entry) && !retained.isEmpty()
         && retained.getLast().ledger().newest().contains(entry) && ledger.entries().indexOf(entry) >= inherited;
     if (harm == Pack.GOOD) {
@@ -299,7 +299,7 @@ final class SavedIsRestoredTest {
   }
 
   private VolumeBackups.Series series() {
-    return new VolumeBackups.Series(owner, retained.stream().map(StoreBackup::moment).toList(), Duration.ZERO, 0);
+    return new VolumeBackups.Series(owner, retained.stream().map(StoreBackup::moment).toList(), Duration.ZERO);
   }
 
   private void noteSaved(String line) {

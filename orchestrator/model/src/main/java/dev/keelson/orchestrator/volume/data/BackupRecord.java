@@ -1,36 +1,51 @@
 package dev.keelson.orchestrator.volume.data;
 
-import static java.util.Objects.requireNonNullElse;
-
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The backups of a volume, and what is needed to create its claim again.
  *
  * @param labels of the claim
  * @param copies newest first, in the order in which they were added; their times come from clocks that may be wrong
+ * @param audits by {@link Copy#base}, for the repositories that have a copy
  * @param predecessors the other volumes whose backups had been restored into this one before its newest backup
  */
 public record BackupRecord(String volume, String namespace, String claim, String storageClass,
-    List<String> accessModes, boolean sized, Map<String, String> labels, List<Copy> copies, Audit audit,
+    List<String> accessModes, boolean sized, Map<String, String> labels, List<Copy> copies, Map<String, Audit> audits,
     List<String> predecessors) {
   public BackupRecord {
-    audit = requireNonNullElse(audit, Audit.NONE);
+    var used = new TreeMap<>(audits);
+    used.keySet().retainAll(copies.stream().map(Copy::base).toList());
+    used.values().removeIf(Audit.NONE::equals);
+    audits = Collections.unmodifiableMap(used);
   }
 
   public BackupRecord(String volume, String namespace, String claim, String storageClass, List<String> accessModes,
       boolean sized, Map<String, String> labels, List<Copy> copies) {
-    this(volume, namespace, claim, storageClass, accessModes, sized, labels, copies, Audit.NONE, List.of());
+    this(volume, namespace, claim, storageClass, accessModes, sized, labels, copies, Map.of(), List.of());
   }
 
   public BackupRecord withCopies(List<Copy> others) {
-    return new BackupRecord(volume, namespace, claim, storageClass, accessModes, sized, labels, others, audit,
+    return new BackupRecord(volume, namespace, claim, storageClass, accessModes, sized, labels, others, audits,
         predecessors);
   }
 
-  public BackupRecord withAudit(Audit other) {
-    return new BackupRecord(volume, namespace, claim, storageClass, accessModes, sized, labels, copies, other,
+  public Audit audit(String base) {
+    return audits.getOrDefault(base, Audit.NONE);
+  }
+
+  public boolean isLost(Copy copy) {
+    return audit(copy.base()).lost().contains(copy.snapshot());
+  }
+
+  public BackupRecord withAudit(String base, UnaryOperator<Audit> change) {
+    var changed = new TreeMap<>(audits);
+    changed.put(base, change.apply(audit(base)));
+    return new BackupRecord(volume, namespace, claim, storageClass, accessModes, sized, labels, copies, changed,
         predecessors);
   }
 }

@@ -50,7 +50,7 @@ final class VolumeJsonTest {
   @Test
   void records_of_earlier_releases_get_neutral_values() {
     var record = RecordJson.parse("{\"volume\":\"pv\",\"copies\":[{\"snapshot\":\"s\"}]}", BackupRecord.class);
-    assertEquals(Audit.NONE, record.audit());
+    assertEquals(Map.of(), record.audits());
     assertEquals(0, record.copies().getFirst().revision());
     assertEquals(Handling.NONE, RecordJson.parse("{\"volume\":\"pv\"}", Item.class).handling());
   }

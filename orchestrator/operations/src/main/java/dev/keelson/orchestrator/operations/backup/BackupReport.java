@@ -17,6 +17,7 @@ record BackupReport(Schedule schedule, InstantSource clock) {
         .put("overdue", schedule.isOverdue());
     schedule.lastGood().ifPresent(good -> backup.put("time", good.manifest().time()).put("ageSeconds", age(good))
         .put("revision", good.manifest().revision()).put("file", good.file()));
+    schedule.volumesRepository().ifPresent(base -> backup.put("volumesRepository", base));
     schedule.failure().ifPresent(failure -> backup.put("error", failure.message()));
     schedule.rehearsed().ifPresent(last -> backup.put("rehearsalTime", last.time())
         .put("rehearsalAgeSeconds", age(Instant.parse(last.time()))));

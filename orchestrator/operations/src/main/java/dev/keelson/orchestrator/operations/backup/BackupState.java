@@ -32,7 +32,6 @@ public final class BackupState {
   private static final String REHEARSAL = "rehearsal.json";
   private static final String INCOMPLETE = "incomplete.json";
   private static final String LAST_CHECKED = "last-checked.json";
-  private static final String CHECKS = "checks.json";
   private static final Duration LOCK_RETRY = Duration.ofMillis(200);
 
   private final Path member;
@@ -94,15 +93,6 @@ public final class BackupState {
 
   void clearLastChecked() throws IOException {
     Files.deleteIfExists(directory.resolve(LAST_CHECKED));
-  }
-
-  /** How many scheduled checks of volumes this server has begun. */
-  long checks() {
-    return read(CHECKS, Long.class).orElse(0L);
-  }
-
-  void countCheck() throws IOException {
-    write(CHECKS, checks() + 1);
   }
 
   /** The last backup that is good or incomplete. */

@@ -302,9 +302,6 @@ public final class Saver {
 
   private Checked checkVolumes(Order order, Manifest own) throws IOException, InterruptedException {
     var series = series(order, own);
-    if (series.isPresent() && !order.interval().isZero()) {
-      state.countCheck();
-    }
     return series.isEmpty() ? Checked.NOTHING : afterBackup(order, own)
         .await(() -> volumes.orElseThrow().check(order.targets().volumes().orElseThrow(), series.get()));
   }
@@ -334,7 +331,7 @@ public final class Saver {
     if (bucket.isPresent()) {
       retained.addAll(new Retention(bucket.get(), own).moments());
     }
-    return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval(), state.checks()));
+    return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval()));
   }
 
   /** Saves a backup that retention leaves alone. {@code location} is a file, a directory or an {@code s3://} URL. */

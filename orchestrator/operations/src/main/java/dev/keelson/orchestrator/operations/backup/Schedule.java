@@ -4,6 +4,7 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
 import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
 import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,11 @@ final class Schedule {
 
   Duration interval() {
     return interval;
+  }
+
+  /** Empty if no volumes are backed up on a schedule. */
+  Optional<String> volumesRepository() {
+    return interval.isZero() ? Optional.empty() : targets.volumes().map(VolumeSettings::base);
   }
 
   Optional<Good> lastGood() {

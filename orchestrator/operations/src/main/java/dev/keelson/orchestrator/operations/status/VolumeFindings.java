@@ -1,11 +1,13 @@
 package dev.keelson.orchestrator.operations.status;
 
-import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,26 +24,36 @@ import java.util.stream.Collectors;
 public final class VolumeFindings implements Topic {
   private static final int LINES_MAX = 5;
 
+  /**
+   * The audit of one repository of a volume.
+   *
+   * @param isInUse whether the claim exists, and the repository has its newest snapshot or is that of a schedule. No
+   *     later backup ends another finding, so that must not degrade the cluster.
+   */
+  private record Finding(BackupRecord backups, String base, Audit audit, boolean hasClaim, boolean isInUse) {
+    String claim() {
+      return "the " + (hasClaim ? "" : "deleted ") + "claim " + backups.namespace() + "/" + backups.claim();
+    }
+
+    /** With all flags, because the settings may no longer choose any volume. */
+    String command() {
+      return "\"keelson backup save --backup-volumes=namespace:" + backups.namespace() + " --backup-volumes-repository="
+          + base + "\"";
+    }
+  }
+
   /** Adds the volumes that have a claim, and the findings in all repositories. */
-  public static void add(Report report, List<PersistentVolume> volumes, List<BackupRecord> catalog) {
+  public static void add(Report report, ServerView view, List<PersistentVolume> volumes, List<BackupRecord> catalog) {
     var times = new HashMap<String, Instant>();
     catalog.forEach(backups -> newest(backups).ifPresent(time -> times.put(backups.volume(), time)));
-    var problems = new HashMap<String, String>();
-    catalog.forEach(backups -> problems.put(backups.volume(), backups.audit().problem()));
-    var live = new HashSet<String>();
+    var entries = new HashMap<String, ObjectNode>();
     for (var volume : volumes) {
       var node = PersistentVolumes.localNode(volume);
       if (node.isPresent() && volume.status().phase() == PersistentVolumePhase.BOUND) {
-        live.add(volume.name());
         var claim = volume.spec().claimRef();
         var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())
             .put("node", node.get());
-        var problem = requireNonNullElse(problems.remove(volume.name()), "");
-        if (!problem.isEmpty()) {
-          entry.put("backupError", problem);
-          report.problem(Health.DEGRADED, "A backup of the claim " + claim.namespace() + "/" + claim.name()
-              + " is lost: " + problem + ".");
-        }
+        entries.put(volume.name(), entry);
         var time = times.get(volume.name());
         if (time != null) {
           entry.put("lastBackup", time.toString())
@@ -50,37 +61,46 @@ public final class VolumeFindings implements Topic {
         }
       }
     }
-    for (var backups : catalog) {
-      if (!problems.getOrDefault(backups.volume(), "").isEmpty()) {
-        // No later backup replaces it, so the cluster would stay degraded.
-        report.list("volumeWarnings").add("A backup of the deleted claim " + backups.namespace() + "/"
-            + backups.claim() + " is lost: " + backups.audit().problem() + ".");
+    var findings = findings(view, catalog, entries.keySet());
+    for (var each : findings.stream().filter(finding -> !finding.audit().problem().isEmpty()).toList()) {
+      var text = "A backup of " + each.claim() + " is lost: " + each.audit().problem() + ".";
+      if (each.isInUse()) {
+        requireNonNull(entries.get(each.backups().volume())).put("backupError", each.audit().problem());
+        report.problem(Health.DEGRADED, text + " To replace it, run " + each.command() + ".");
+      } else {
+        report.list("volumeWarnings").add(text);
       }
     }
-    addUnchecked(report, catalog, live);
+    addUnchecked(report, findings);
   }
 
-  private static void addUnchecked(Report report, List<BackupRecord> catalog, Set<String> live) {
-    var problems = new ArrayList<BackupRecord>();
-    var warnings = new ArrayList<BackupRecord>();
-    for (var each : catalog) {
+  private static List<Finding> findings(ServerView view, List<BackupRecord> catalog, Set<String> live) {
+    var scheduled = view.members().stream()
+        .map(member -> member.report().path("backup").path("volumesRepository").asText()).toList();
+    var findings = new ArrayList<Finding>();
+    for (var backups : catalog) {
+      boolean hasClaim = live.contains(backups.volume());
+      backups.audits().forEach((base, audit) -> findings.add(new Finding(backups, base, audit, hasClaim,
+          hasClaim && (scheduled.contains(base) || backups.copies().getFirst().base().equals(base)))));
+    }
+    return findings;
+  }
+
+  private static void addUnchecked(Report report, List<Finding> findings) {
+    var problems = new ArrayList<Finding>();
+    var warnings = new ArrayList<Finding>();
+    for (var each : findings) {
       if (!each.audit().unchecked().isEmpty()) {
-        (live.contains(each.volume()) && !each.audit().awaitsUpgrade() ? problems : warnings).add(each);
+        (each.isInUse() && !each.audit().awaitsUpgrade() ? problems : warnings).add(each);
       }
     }
-    unchecked(problems).ifPresent(text -> report.problem(Health.DEGRADED, text + remedy(problems.getFirst())));
+    unchecked(problems).ifPresent(text ->
+        report.problem(Health.DEGRADED, text + " To check them again, run " + problems.getFirst().command() + "."));
     unchecked(warnings).ifPresent(text -> report.list("volumeWarnings").add(text));
   }
 
-  /** With all flags, because the settings may no longer choose any volume. */
-  private static String remedy(BackupRecord backups) {
-    return backups.copies().stream().findFirst().map(copy -> " To check them again, run \"keelson backup save"
-        + " --backup-volumes=namespace:" + backups.namespace() + " --backup-volumes-repository=" + copy.base() + "\".")
-        .orElse("");
-  }
-
-  private static Optional<String> unchecked(List<BackupRecord> found) {
-    return found.stream().findFirst().map(first -> "The backups of the claim " + first.namespace() + "/" + first.claim()
+  private static Optional<String> unchecked(List<Finding> found) {
+    return found.stream().findFirst().map(first -> "The backups of " + first.claim() + " in " + first.base()
         + (found.size() > 1 ? " and " + (found.size() - 1) + " more" : "") + " were not checked, and old ones stay: "
         + first.audit().unchecked() + ".");
   }
@@ -88,7 +108,7 @@ public final class VolumeFindings implements Topic {
   /** Of the snapshots that are not known to be lost. */
   public static Optional<Instant> newest(BackupRecord backups) {
     try {
-      return backups.copies().stream().filter(copy -> !backups.audit().lost().contains(copy.snapshot())).findFirst()
+      return backups.copies().stream().filter(copy -> !backups.isLost(copy)).findFirst()
           .map(copy -> Instant.parse(copy.time()));
     } catch (DateTimeException _) {
       return Optional.empty();

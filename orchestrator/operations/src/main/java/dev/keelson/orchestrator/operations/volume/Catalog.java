@@ -103,7 +103,7 @@ public record Catalog(ApiClient client) {
       var map = withRecord(stored.orElseGet(ConfigMap::empty), new BackupRecord(volume.name(), claim.namespace(),
           claim.name(), PersistentVolumes.storageClass(volume), List.copyOf(volume.spec().accessModes().texts()),
           LocalStorage.isSized(volume), claimLabels, copies,
-          stored.map(old -> read(old).audit().withoutProblem()).orElse(Audit.NONE),
+          stored.map(old -> read(old).withAudit(copy.base(), Audit::withoutProblem).audits()).orElse(Map.of()),
           RestoreHistory.of(volume).predecessors(volume.name())));
       return stored.isPresent() ? client.update(ConfigMap.TYPE, map) : client.create(ConfigMap.TYPE, NAMESPACE, map);
     });
@@ -122,11 +122,11 @@ public record Catalog(ApiClient client) {
     }));
   }
 
-  /** Changes what is known about the volume's repository. Writes nothing if that stays the same. */
-  public void audit(String volume, UnaryOperator<Audit> change) {
+  /** Changes what is known about one repository of the volume. Writes nothing if that stays the same. */
+  public void audit(String volume, String base, UnaryOperator<Audit> change) {
     var _ = Conflicts.retry(() -> client.find(ConfigMap.TYPE, key(volume)).map(map -> {
       var old = read(map);
-      var changed = old.withAudit(change.apply(old.audit()));
+      var changed = old.withAudit(base, change);
       return changed.equals(old) ? map : client.update(ConfigMap.TYPE, withRecord(map, changed));
     }));
   }

@@ -15,8 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class VolumeFindingsTest {
+  private static final ServerView VIEW =
+      new ServerView("", Yaml.object("members: [{report: {backup: {volumesRepository: /scheduled}}}]"));
+
   private static PersistentVolume volume(String name, String provisioner, String phase) {
     return PersistentVolume.of(Yaml.object("""
         metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: %s}}
@@ -37,7 +42,7 @@ final class VolumeFindingsTest {
     var report = new Report(Instant.parse("2027-01-01T12:00:00Z"));
     assertEquals(Optional.empty(), new VolumeFindings().summary(report.document()));
     var local = VolumeAnnotations.LOCAL_PROVISIONER;
-    VolumeFindings.add(report, List.of(volume("a", local, "Bound"), volume("b", local, "Bound"),
+    VolumeFindings.add(report, VIEW, List.of(volume("a", local, "Bound"), volume("b", local, "Bound"),
             volume("c", local, "Bound"), volume("d", local, "Released"), volume("e", "example.com", "Bound")),
         List.of(backups("a", "2027-01-01T11:59:55Z", "2027-01-01T01:00:00Z"), backups("b", "2027-01-01T09:00:00Z")));
     assertEquals(Optional.of("""
@@ -50,10 +55,12 @@ final class VolumeFindingsTest {
 
   @Test
   void a_lost_snapshot_is_a_problem_while_its_claim_exists() {
-    var lost = backups("a", "2027-01-01T00:00:00Z").withAudit(new Audit(List.of("s"), "it is missing", "", 0));
+    var lost = backups("a", "2027-01-01T00:00:00Z")
+        .withAudit("/b", _ -> new Audit(List.of("s"), "it is missing", "", 0));
     Map.of("Bound", Health.DEGRADED, "Released", Health.HEALTHY).forEach((phase, health) -> {
       var report = new Report(Instant.EPOCH);
-      VolumeFindings.add(report, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, phase)), List.of(lost));
+      VolumeFindings.add(report, VIEW, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, phase)),
+          List.of(lost));
       assertEquals(health, report.health());
       assertEquals(Optional.empty(), VolumeFindings.newest(lost));
       assertTrue(report.document().toString().contains("claim ns/a is lost: it is missing"));
@@ -64,8 +71,8 @@ final class VolumeFindingsTest {
   void a_check_without_a_result_is_a_problem_except_during_an_upgrade() {
     Map.of(false, Health.DEGRADED, true, Health.HEALTHY).forEach((isOutdated, health) -> {
       var report = new Report(Instant.EPOCH);
-      VolumeFindings.add(report, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, "Bound")),
-          List.of(backups("a", "2027-01-01T00:00:00Z").withAudit(Audit.NONE.notChecked("why", isOutdated))));
+      VolumeFindings.add(report, VIEW, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, "Bound")),
+          List.of(backups("a", "2027-01-01T00:00:00Z").withAudit("/b", audit -> audit.notChecked("why", isOutdated))));
       assertEquals(!isOutdated, report.document().toString().contains("--backup-volumes-repository=/b"));
       assertEquals(health, report.health());
       assertEquals(isOutdated, new VolumeFindings().summary(report.document()).orElse("").endsWith("stay: why."));
@@ -75,8 +82,24 @@ final class VolumeFindingsTest {
   @Test
   void a_check_without_a_result_only_warns_for_a_deleted_claim() {
     var report = new Report(Instant.EPOCH);
-    VolumeFindings.add(report, List.of(), List.of(backups("a").withAudit(Audit.NONE.notChecked("why", false))));
+    VolumeFindings.add(report, VIEW, List.of(),
+        List.of(backups("a", "2027-01-01T00:00:00Z").withAudit("/b", audit -> audit.notChecked("why", false))));
     assertEquals(Health.HEALTHY, report.health());
     assertTrue(new VolumeFindings().summary(report.document()).orElseThrow().endsWith("stay: why."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/scheduled, /new, DEGRADED", "/old, /old, DEGRADED", "/old, /new, HEALTHY"})
+  void a_repository_that_another_has_replaced_only_warns(String base, String newest, Health health) {
+    var record = backups("a").withCopies(Stream.of(newest, base)
+        .map(place -> new Copy(place, "2027-01-01T00:00:00Z", place, "s1", "n1", 1, false)).toList());
+    for (var audit : List.of(new Audit(List.of(base), "why", "", 0), Audit.NONE.notChecked("why", false))) {
+      var report = new Report(Instant.EPOCH);
+      VolumeFindings.add(report, VIEW, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, "Bound")),
+          List.of(record.withAudit(base, _ -> audit)));
+      assertEquals(health, report.health());
+      var text = report.list(health == Health.HEALTHY ? "volumeWarnings" : "problems").toString();
+      assertTrue(text.contains(health == Health.HEALTHY ? "why." : "--backup-volumes-repository=" + base), text);
+    }
   }
 }

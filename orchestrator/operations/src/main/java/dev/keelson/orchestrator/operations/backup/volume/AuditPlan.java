@@ -34,11 +34,11 @@ record AuditPlan(Audit audit, boolean isNews) {
   /**
    * Compares the survey with the catalog.
    *
-   * @param record with only the copies in the repository that was checked, newest first
+   * @param record with only the copies in the repository that was checked, newest first; at least one
    * @param restore the first revision after the last restore of the cluster; 0 if there was none
    */
   static AuditPlan of(BackupRecord record, Survey survey, VolumeBackups.Series series, long restore) {
-    var before = record.audit();
+    var before = record.audit(record.copies().getFirst().base());
     var own = PrunePlan.own(record, series);
     var lost = record.copies().stream().filter(copy -> switch (survey.of(copy)) {
       case INTACT -> false;

@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups.Surveyed;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Handling;
@@ -23,7 +22,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Has the agents check each repository, and writes what they find into the catalog. */
 public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.Series series,
@@ -34,28 +32,25 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
   /** See {@link VolumeBackups#check}. */
   public Checked run() throws InterruptedException {
     var holders = Holders.list(client);
-    var all = new Catalog(client).all();
-    forgetGapsElsewhere(all);
-    var due = all.stream()
-        .filter(whole -> whole.copies().stream().anyMatch(this::isHere) && !holders.busy().contains(whole.volume()))
-        .toList();
+    var due = new Catalog(client).all().stream()
+        .map(whole -> whole.withCopies(whole.copies().stream().filter(this::isHere).toList()))
+        .filter(record -> !record.copies().isEmpty() && !holders.busy().contains(record.volume())).toList();
     Repository repository;
     try {
       repository = settings.s3().repository(settings.base());
     } catch (IOException | UserError failed) {
-      for (var whole : due) {
-        postpone(whole, failed);
+      for (var record : due) {
+        postpone(record, failed);
       }
       return Checked.NOTHING;
     }
     long restore = new RestoreNotice(client).revision();
     var losses = new ArrayList<String>();
     var sound = new ArrayList<Surveyed>();
-    for (var whole : due) {
-      var record = whole.withCopies(whole.copies().stream().filter(this::isHere).toList());
+    for (var record : due) {
       try {
         var gaps = new ArrayList<Gap>();
-        var survey = survey(record, round(whole), holders, repository, gaps);
+        var survey = survey(record, holders, repository, gaps);
         var plan = AuditPlan.of(record, survey, series, restore);
         if (plan.isNews()) {
           losses.add(Pruner.claim(record) + ": " + plan.audit().problem());
@@ -63,9 +58,10 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
         } else {
           sound.add(new Surveyed(record, survey));
         }
-        // Another server may have added a finding meanwhile, or have its own repository.
-        new Catalog(client)
-            .audit(record.volume(), now -> now.equals(record.audit()) ? merge(whole, plan.audit(), gaps) : now);
+        var gap = gaps.stream().min(Comparator.comparing(Gap::isOutdated)).orElse(new Gap("", false));
+        // Another server or a command may have added a finding meanwhile.
+        new Catalog(client).audit(record.volume(), settings.base(), now -> now.equals(record.audit(settings.base()))
+            ? plan.audit().notChecked(gap.cause(), gap.isOutdated()) : now);
       } catch (UserError | Refusal | Unreachable failed) {
         postpone(record, failed);
       }
@@ -78,36 +74,12 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
     return copy.base().equals(settings.base());
   }
 
-  /** Perhaps nobody checks such a repository any more. A server that does records the gap again. */
-  private void forgetGapsElsewhere(List<BackupRecord> all) {
-    for (var whole : all) {
-      if (!series.interval().isZero() && !whole.audit().unchecked().isEmpty()
-          && whole.copies().stream().noneMatch(this::isHere)) {
-        new Catalog(client).audit(whole.volume(), audit -> audit.notChecked("", false));
-      }
-    }
-  }
-
-  /** Every server advances the catalog's round, so with a repository of its own each would skip parts of it. */
-  private long round(BackupRecord whole) {
-    return whole.copies().stream().allMatch(this::isHere) ? whole.audit().round() : series.round();
-  }
-
-  /** Keeps what is known about the snapshots in other places. */
-  private Audit merge(BackupRecord whole, Audit here, List<Gap> gaps) {
-    var elsewhere = whole.copies().stream().filter(copy -> !isHere(copy)).map(Copy::snapshot)
-        .filter(whole.audit().lost()::contains);
-    var gap = gaps.stream().min(Comparator.comparing(Gap::isOutdated)).orElse(new Gap("", false));
-    return new Audit(Stream.concat(here.lost().stream(), elsewhere).toList(), here.problem(), here.reread(),
-        here.round(), gap.cause(), gap.isOutdated());
-  }
-
-  private Survey survey(BackupRecord record, long round, Holders holders, Repository repository, List<Gap> gaps)
+  private Survey survey(BackupRecord record, Holders holders, Repository repository, List<Gap> gaps)
       throws InterruptedException {
     var survey = new Survey(new HashMap<>(), new LinkedHashMap<>());
     record.copies().forEach(copy -> survey.holders().put(copy.snapshot(), holders.of(record.volume(), copy)));
-    var audit = record.audit();
-    var read = audit.reread().isEmpty() ? AuditPlan.part(series.interval(), round) : audit.reread();
+    var audit = record.audit(settings.base());
+    var read = audit.reread().isEmpty() ? AuditPlan.part(series.interval(), audit.round()) : audit.reread();
     var asked = new HashSet<String>();
     for (var copy : record.copies()) {
       var node = holders.of(record.volume(), copy);
@@ -131,7 +103,7 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
   private void postpone(BackupRecord record, Exception failed) throws InterruptedException {
     var cause = Agents.printable(Jobs.cause(failed));
     report(record, cause);
-    new Catalog(client).audit(record.volume(), audit -> audit.notChecked(cause, false));
+    new Catalog(client).audit(record.volume(), settings.base(), audit -> audit.notChecked(cause, false));
   }
 
   private void report(BackupRecord record, String cause) {

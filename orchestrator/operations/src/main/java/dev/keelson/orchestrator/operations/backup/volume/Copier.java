@@ -92,7 +92,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     return copies(record).filter(copy -> copy.server().equals(round.owner())).limit(1).anyMatch(copy -> {
       var time = Instant.parse(copy.time());
       return !round.since().includes(copy) && time.isAfter(round.since().time()) && !time.isAfter(clock.instant())
-          && !record.audit().lost().contains(copy.snapshot());
+          && !record.isLost(copy);
     });
   }
 
@@ -145,7 +145,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
         .filter(copy -> !copy.base().equals(settings.base())).map(Copy::snapshot).toList();
     return new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name), parent,
         new Handling(copies.stream().map(Copy::snapshot).toList(), round.attempt(),
-            record.map(known -> known.audit().reread()).orElse(""), true, elsewhere, mount));
+            record.map(known -> known.audit(settings.base()).reread()).orElse(""), true, elsewhere, mount));
   }
 
   /** Reads the volume again, because the groups before it may have taken hours. */

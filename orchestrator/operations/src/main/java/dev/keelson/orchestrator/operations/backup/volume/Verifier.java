@@ -98,7 +98,7 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
 
   /** A snapshot that the catalog no longer has was pruned, which is no fault of the repository. */
   private void note(BackupRecord now, Copy copy, String problem, String reread) {
-    new Catalog(client).audit(now.volume(), audit -> {
+    new Catalog(client).audit(now.volume(), copy.base(), audit -> {
       var lost = new ArrayList<>(audit.lost());
       boolean wasLost = lost.remove(copy.snapshot());
       boolean isLost = isListed(now, copy) && !problem.isEmpty();

@@ -24,9 +24,8 @@ public interface VolumeBackups {
    * The store's backups, on which the retention of the owner's copies depends.
    *
    * @param interval of the schedule, which reads a part of the data each time; zero for none
-   * @param round how many scheduled checks this server has begun before
    */
-  record Series(String owner, List<Moment> retained, Duration interval, long round) {}
+  record Series(String owner, List<Moment> retained, Duration interval) {}
 
   /**
    * The outcome of {@link #check}.

@@ -52,12 +52,12 @@ final class PrunePlanTest {
   }
 
   private static VolumeBackups.Series series(List<Moment> retained) {
-    return new VolumeBackups.Series("me", retained, Duration.ZERO, 0);
+    return new VolumeBackups.Series("me", retained, Duration.ZERO);
   }
 
   private static String outcome(List<Copy> copies, Map<String, String> intact, String reported, List<Moment> retained,
       List<Moment> expired) {
-    var record = record(copies).withAudit(new Audit(words(reported), "", "", 0));
+    var record = record(copies).withAudit("/mnt", _ -> new Audit(words(reported), "", "", 0));
     var survey = survey(copies, intact);
     var all = Stream.concat(retained.stream(), expired.stream()).toList();
     return AuditPlan.of(record, survey, series(all), 0).isNews() ? "loss"
@@ -97,7 +97,7 @@ final class PrunePlanTest {
   @Test
   void a_corrupt_file_is_not_forgotten_while_its_repository_is_not_mounted() {
     var record = new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), List.of(copy(60, "a")))
-        .withAudit(new Audit(List.of("60"), "corrupt", "3/9", 0));
+        .withAudit("/mnt", _ -> new Audit(List.of("60"), "corrupt", "3/9", 0));
     var survey = new Survey(Map.of("60", "a"), Map.of("a", new Verdict(List.of(), "has vanished", "", false)));
     assertEquals("3/9", AuditPlan.of(record, survey, series(moments("70")), 0).audit().reread());
   }

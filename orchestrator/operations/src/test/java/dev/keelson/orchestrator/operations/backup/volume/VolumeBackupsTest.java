@@ -8,16 +8,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
+import dev.keelson.orchestrator.operations.status.Report;
+import dev.keelson.orchestrator.operations.status.ServerView;
+import dev.keelson.orchestrator.operations.status.VolumeFindings;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
@@ -144,7 +149,7 @@ final class VolumeBackupsTest implements Transport {
   private record Pruned(int deleted, Optional<String> loss) {}
 
   private Pruned prune(Moment... retained) throws Exception {
-    var series = new VolumeBackups.Series("me", List.of(retained), Duration.ofHours(6), 41);
+    var series = new VolumeBackups.Series("me", List.of(retained), Duration.ofHours(6));
     var checked = new Checker(client, settings("all"), series, _ -> { }).run();
     return new Pruned(new Pruner(client, settings("all"), series, _ -> { }).run(checked), checked.loss());
   }
@@ -261,13 +266,13 @@ final class VolumeBackupsTest implements Transport {
     gone.add("00000002");
     assertTrue(prune().loss().orElseThrow().startsWith("shop/a: snapshot 00000002 of "));
     assertEquals(new Pruned(0, Optional.empty()), prune());
-    assertTrue(record().audit().problem().endsWith("it is missing from /mnt/pv-a"));
+    assertTrue(record().audit("/mnt").problem().endsWith("it is missing from /mnt/pv-a"));
     assertEquals(List.of("1/120", "2/120"), jobs.stream().filter(job -> job.kind() == Job.Kind.CHECK)
         .map(job -> job.items().getFirst().handling().read()).toList());
 
     copy("all", START); // does not reuse the lost one
     assertEquals(new Pruned(2, Optional.empty()), prune());
-    assertEquals("", record().audit().problem());
+    assertEquals("", record().audit("/mnt").problem());
   }
 
   @Test
@@ -288,7 +293,7 @@ final class VolumeBackupsTest implements Transport {
     gone.add("00000001");
     reread = "7/256";
     assertThrows(UserError.class, () -> verifier.run(manifest(), saved, Verifier.Depth.READ));
-    assertEquals(List.of("00000001"), record().audit().lost());
+    assertEquals(List.of("00000001"), record().audit("/mnt").lost());
     copy("all", Instant.MAX);
     assertEquals(new Handling(List.of("00000001"), "attempt", "7/256", true),
         jobs.getLast().items().getFirst().handling());
@@ -367,27 +372,44 @@ final class VolumeBackupsTest implements Transport {
     prune();
     outcome = JobState.State.DONE;
     copy("all", Instant.MAX);
-    assertEquals(Audit.NONE.notChecked(cause, !isUpgraded), record().audit());
+    assertEquals(Audit.NONE.notChecked(cause, !isUpgraded), record().audit("/mnt"));
     prune();
-    assertEquals("", record().audit().unchecked());
+    assertEquals("", record().audit("/mnt").unchecked());
   }
 
-  @Test
-  void with_a_repository_for_each_server_the_part_to_read_follows_the_servers_own_count() throws Exception {
+  private String status() {
+    var report = new Report(now);
+    var volumes = client.list(PersistentVolume.TYPE, Selection.ALL).stream().map(PersistentVolume::copy).toList();
+    volumes.forEach(volume -> volume.editStatus().setPhase(PersistentVolumePhase.BOUND));
+    var view = new ServerView("", Yaml.object("members: [{report: {backup: {volumesRepository: /mnt}}}]"));
+    VolumeFindings.add(report, view, volumes, new Catalog(client).all());
+    return report.list("problems").toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DONE, it is missing from /mnt/pv-a", "FAILED, were not checked"})
+  void a_finding_outlasts_the_backups_and_checks_of_another_repository(JobState.State check, String finding)
+      throws Exception {
     node("n1");
-    var volume = claim("a", "n1", "");
+    claim("a", "n1", "");
     copy("all", Instant.MAX);
-    new Catalog(client).add(volume, Map.of(), new Copy("0000000b", now.toString(), "/b", "other", "n1", 1, false));
+    objects.put("/api/v1/nodes/n1/proxy/volumes", Yaml.object("adoptsAndChecks: true"));
+    gone.add("00000001");
+    outcome = check;
+    reread = "7/256";
     prune();
-    assertEquals("42/120", jobs.getLast().items().getFirst().handling().read());
-  }
+    outcome = JobState.State.DONE;
+    reread = "";
 
-  @Test
-  void a_check_without_a_verdict_is_forgotten_when_the_schedule_uses_another_repository() throws Exception {
-    var catalog = new Catalog(client);
-    catalog.add(claim("a", "n1", ""), Map.of(), new Copy("0000000b", now.toString(), "/old", "me", "n1", 1, false));
-    catalog.audit("pv-a", audit -> audit.notChecked("why", false));
-    prune();
-    assertEquals(Audit.NONE, record().audit());
+    var all = settings("all");
+    var other = new VolumeSettings(all.choices(), "/other", all.s3(), all.timeout());
+    new Copier(client, other, new VolumeBackups.Round("other", "", Moment.END), () -> now, _ -> { }).run();
+    var read = jobs.getLast().items().getFirst().handling().read();
+    new Checker(client, other, new VolumeBackups.Series("other", List.of(), Duration.ofHours(6)), _ -> { }).run();
+    assertTrue(status().contains(finding), this::status);
+    assertEquals("", read);
+    assertEquals("1/120", jobs.getLast().items().getFirst().handling().read());
+    copy("all", Instant.MAX);
+    assertEquals(check == JobState.State.DONE ? "7/256" : "", jobs.getLast().items().getFirst().handling().read());
   }
 }
