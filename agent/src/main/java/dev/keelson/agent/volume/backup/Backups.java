@@ -231,7 +231,7 @@ public final class Backups {
     var title = "restoring " + item.volume();
     progress.accept(title);
     try {
-      return restic(job, item).restore(item.snapshots(), data, done -> progress.accept(title + ": " + done));
+      return new Retrieval(restic(job, item), step -> progress.accept(title + ": " + step)).of(item.snapshots(), data);
     } finally {
       cleanUp();
     }

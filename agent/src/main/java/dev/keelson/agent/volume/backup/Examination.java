@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 record Examination(Restic restic, Consumer<String> progress) {
   private static final Logger LOG = LoggerFactory.getLogger(Examination.class);
+  static final String REMEDY = "; the next backup repairs what it can";
 
   /**
    * The outcome.
@@ -39,8 +40,8 @@ record Examination(Restic restic, Consumer<String> progress) {
     if (found.isEmpty()) {
       return new Result(new Verdict(present, "", "", false), true);
     }
-    var damage = restic.location() + " is damaged (" + found.get().first() + ")";
-    var remedy = "; the next backup repairs what it can";
+    var damage = damage(restic, found.get().first());
+    var remedy = REMEDY;
     var left = found;
     if (repair) {
       try {
@@ -60,6 +61,10 @@ record Examination(Restic restic, Consumer<String> progress) {
       }
     }
     return new Result(new Verdict(intact, damage, "", false), true);
+  }
+
+  static String damage(Restic restic, String error) {
+    return restic.location() + " is damaged (" + error + ")";
   }
 
   /** Returns the errors that remain. */

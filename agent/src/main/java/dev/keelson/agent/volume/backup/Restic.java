@@ -228,15 +228,6 @@ final class Restic {
     }
   }
 
-  /** Restores the first of the snapshots that exists, and returns its id. */
-  String restore(List<String> candidates, Path data, Consumer<String> percent)
-      throws IOException, InterruptedException {
-    var id = existing(candidates).flatMap(ids -> ids.stream().findFirst()).orElseThrow(() -> new IOException(location
-        + " has none of the volume's snapshots; copy the repository there, or set --backup-volumes-repository"));
-    extract(id, data, false, percent);
-    return id;
-  }
-
   /** @param compare whether to read the restored files again, and compare them with the snapshot's checksums */
   void extract(String id, Path data, boolean compare, Consumer<String> percent)
       throws IOException, InterruptedException {

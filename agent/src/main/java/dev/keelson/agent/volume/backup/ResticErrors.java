@@ -1,11 +1,27 @@
 package dev.keelson.agent.volume.backup;
 
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /** Explains restic's failures. Before 0.17 its exit codes do not tell them apart. */
 final class ResticErrors {
   /** The exit code of a backup that has saved a snapshot without some files. */
   static final int INCOMPLETE = 3;
+
+  private static final Pattern CORRUPT = Pattern.compile("ciphertext verification failed|wrong data returned");
+
+  /** A failure without a known cause outside the repository, which may therefore be damaged. */
+  static final class Unexplained extends IOException {
+    private static final long serialVersionUID = 1;
+
+    /** The error that says that data was read, and is not what was written; empty if none does. */
+    final String corruption;
+
+    private Unexplained(String message, Exit exit) {
+      super(message);
+      this.corruption = exit.errors().lines().filter(CORRUPT.asPredicate()).findFirst().map(Exit::brief).orElse("");
+    }
+  }
 
   private ResticErrors() {}
 
@@ -60,7 +76,7 @@ final class ResticErrors {
     if (exit.mentions("dial tcp", "i/o timeout", "connection reset")) {
       return unreachable(repository, cause);
     }
-    return new IOException("restic exited with code " + exit.code() + " (" + cause + "); check " + repository
-        + " with restic 0.14 or later, and try again");
+    return new Unexplained("restic exited with code " + exit.code() + " (" + cause + "); check " + repository
+        + " with restic 0.14 or later, and try again", exit);
   }
 }

@@ -1,9 +1,12 @@
 package dev.keelson.agent.volume.job;
 
+import dev.keelson.agent.volume.backup.SnapshotLost;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.Loss;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,10 +108,14 @@ final class JobTable {
 
   private JobState execute(Job job, Run run) {
     String cause;
+    var results = Map.<String, String>of();
     try {
       return new JobState(JobState.State.DONE, "", runner.run(job, text -> run.state = running(text)));
     } catch (InterruptedException _) {
       cause = "the job was cancelled; run the command again";
+    } catch (SnapshotLost lost) {
+      cause = String.valueOf(lost.getMessage());
+      results = Map.of(Loss.RESULT, RecordJson.write(lost.loss()).toString());
     } catch (IOException | Refusal failed) {
       cause = String.valueOf(failed.getMessage());
     } catch (RuntimeException | Error broken) {
@@ -116,7 +123,7 @@ final class JobTable {
       cause = broken + "; see the agent's log";
     }
     LOG.warn("Job {} for the volumes {} failed: {}", job.kind(), job.items(), cause);
-    return new JobState(JobState.State.FAILED, cause, Map.of());
+    return new JobState(JobState.State.FAILED, cause, results);
   }
 
   private void supervise(Run run) {

@@ -5,6 +5,8 @@ import static dev.keelson.agent.volume.backup.BackupFixture.fails;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.linux.OwnedFiles;
@@ -14,6 +16,7 @@ import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.Loss;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Verdict;
@@ -178,5 +181,39 @@ final class RepositoryDamageTest {
     Files.createFile(node.base.resolve(".local"));
     backup(shared);
     assertEquals(1, snapshots());
+  }
+
+  private IOException failedRestore(String snapshot, Path target) {
+    return assertThrows(IOException.class,
+        () -> backups.restore(job(Job.Kind.RESTORE, Handling.NONE, snapshot), target, _ -> { }));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {DATA + HIT, "rm index/*"})
+  void a_restore_reports_damage_so_that_the_next_backup_heals_it(String damage) throws Exception {
+    var first = backup(Handling.NONE);
+    inRepository(damage);
+    var failed = failedRestore(first, Files.createDirectory(node.root.resolve("failed")));
+    assertTrue(String.valueOf(failed.getMessage()).contains("is damaged"), failed::toString);
+    var loss = assertInstanceOf(SnapshotLost.class, failed).loss();
+    assertEquals(List.of(first), loss.snapshots());
+
+    backup(reading(loss.reread(), true), first);
+    var restored = Files.createDirectory(node.root.resolve("restored"));
+    backups.restore(job(Job.Kind.RESTORE, Handling.NONE, first), restored, _ -> { });
+    assertEquals(-1, Files.mismatch(node.data.resolve("file"), restored.resolve("file")));
+  }
+
+  @Test
+  void a_restore_reports_a_missing_snapshot_but_blames_no_repository_for_the_node() throws Exception {
+    var target = Files.createDirectory(node.root.resolve("failed"));
+    assertFalse(failedRestore("00000000", target) instanceof SnapshotLost, "without a repository");
+    var id = backup(Handling.NONE);
+    assertEquals(new Loss(List.of("00000000"), "", ""),
+        assertInstanceOf(SnapshotLost.class, failedRestore("00000000", target)).loss());
+    Files.createDirectories(target.resolve("file/in-the-way"));
+    assertInstanceOf(ResticErrors.Unexplained.class, failedRestore(id, target));
+    Tools.HERE.run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", target.toString());
+    assertTrue(String.valueOf(failedRestore(id, target).getMessage()).startsWith("a disk is full"));
   }
 }

@@ -3,8 +3,11 @@ package dev.keelson.agent.volume.job;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.keelson.agent.volume.backup.SnapshotLost;
+import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.Loss;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
@@ -67,5 +70,15 @@ final class JobTableTest {
     now.set(Instant.EPOCH.plusSeconds(121));
     stopped.await();
     assertEquals(JobState.State.FAILED, await(table, "a").state());
+  }
+
+  @Test
+  void a_lost_snapshot_is_in_the_results_of_the_failure() throws Exception {
+    var loss = new Loss(List.of("s"), "damaged", "1/1");
+    var table = new JobTable((_, _) -> {
+      throw new SnapshotLost("damaged", loss);
+    }, now::get);
+    assertEquals(new JobState(JobState.State.FAILED, "damaged", Map.of(Loss.RESULT, RecordJson.write(loss).toString())),
+        await(table, "a"));
   }
 }

@@ -32,6 +32,8 @@ final class ModelAgent {
   boolean inUse;
   boolean failsNextJob;
   boolean isSlow;
+  /** The results of a job that fails. */
+  Map<String, String> failure = Map.of();
 
   private final String node;
   private final Map<String, JobState> jobs = new HashMap<>();
@@ -73,8 +75,8 @@ final class ModelAgent {
     var state = failsNextJob || !transfer.id().equals(job.transfer()) || !isDue(job.kind(), transfer.phase())
         ? JobState.State.FAILED : run(job, transfer, peer, known == null || isSlow);
     failsNextJob = false;
-    var result = new JobState(state, job.kind() + " " + state,
-        Map.of(job.items().getFirst().volume(), job.kind() == Job.Kind.RESTORE ? restored : "/" + node));
+    var result = new JobState(state, job.kind() + " " + state, state == JobState.State.FAILED ? failure
+        : Map.of(job.items().getFirst().volume(), job.kind() == Job.Kind.RESTORE ? restored : "/" + node));
     jobs.put(job.id(), result);
     return result;
   }

@@ -337,4 +337,34 @@ final class TransfersTest {
     assertEquals(one.password("data"), other.password("data"));
     assertNotEquals(one.password("data"), one.password("log"));
   }
+
+  /** Node a has written the snapshot s1 to /backups. Without a loss, the job fails for another cause. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      b | /backups | {"snapshots": ["s1"], "problem": "it is damaged", "reread": "1/1"} | true
+      b | /copy    | {"snapshots": ["s1"], "problem": "it is damaged", "reread": "1/1"} | false
+      a | /backups | {"snapshots": ["s1"]}                                              | true
+      b | /backups | {"snapshots": ["s1"]}                                              | false
+      a | /backups | {"snapshots": ["s0"], "problem": "it is damaged", "reread": "1/1"} | false
+      a | /backups | malformed                                                          | false
+      a | /backups | ''                                                                 | false
+      """)
+  void a_failed_restore_records_the_loss_of_its_own_snapshot(String node, String base, String loss, boolean isRecorded)
+      throws Exception {
+    nodes.deploy("data");
+    var catalog = new Catalog(nodes.admin);
+    var _ = catalog.password("data");
+    catalog.add(nodes.admin.get(PersistentVolume.TYPE, ObjectKey.of("data")), Map.of(), TwoNodes.COPY);
+    var before = catalog.find("data").orElseThrow();
+    nodes.agent(node, "data").failsNextJob = true;
+    nodes.agent(node, "data").failure = loss.isEmpty() ? Map.of() : Map.of("loss", loss);
+    nodes.transfers().restore(before, before.copies(), CLAIM, node, new Repository(base, "", "", Map.of(), ""));
+    assertEquals(List.of(Phase.FAILED), driveTo(Phase.DONE, "data"));
+
+    var after = catalog.find("data").orElseThrow();
+    assertEquals(isRecorded, !after.equals(before));
+    var audit = after.audit(base);
+    assertEquals(isRecorded, after.isLost(TwoNodes.COPY) && audit.problem().startsWith("snapshot s1 of "));
+    assertEquals(isRecorded && loss.contains("1/1") ? "1/1" : "", audit.reread());
+  }
 }

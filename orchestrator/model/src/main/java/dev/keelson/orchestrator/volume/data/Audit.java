@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.volume.data;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the last check found in one repository of a volume.
@@ -24,7 +25,21 @@ public record Audit(List<String> lost, String problem, String reread, long round
     return new Audit(lost, "", reread, round, unchecked, awaitsUpgrade);
   }
 
+  /** Adds a finding that is not from a check of the whole repository. An empty part keeps the present one. */
+  public Audit withLoss(List<String> snapshots, String text, String part) {
+    return new Audit(Stream.concat(lost.stream(), snapshots.stream()).distinct().toList(), text,
+        part.isEmpty() ? reread : part, round, unchecked, awaitsUpgrade);
+  }
+
   public Audit notChecked(String cause, boolean isOutdated) {
     return new Audit(lost, problem, reread, round, cause, isOutdated);
+  }
+
+  /** Words the {@link #problem}. The cause is empty if the snapshots are only missing. */
+  public static String describe(String volume, List<Copy> lost, String cause) {
+    var first = lost.getFirst();
+    return "snapshot " + first.snapshot() + " of " + first.time()
+        + (lost.size() > 1 ? " and " + (lost.size() - 1) + " more" : "") + " cannot be restored: "
+        + (cause.isEmpty() ? "it is missing from " + first.base() + "/" + volume : cause);
   }
 }

@@ -22,4 +22,9 @@ public record Handling(List<String> kept, String attempt, String read, boolean r
   public Handling(List<String> kept, String attempt, String read, boolean repair) {
     this(kept, attempt, read, repair, List.of(), "");
   }
+
+  /** A {@link #read} that a node has reported; empty if it is malformed. */
+  public static String validPart(String part) {
+    return part.matches("\\d{1,3}/\\d{1,3}") ? part : "";
+  }
 }

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.Loss;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -47,8 +48,16 @@ public record Agents(RestClient client) {
   static final class Refused extends Failure {
     private static final long serialVersionUID = 1;
 
+    /** See {@link Loss#RESULT}; empty if the job has reported none. */
+    final String loss;
+
     Refused(String message, @Nullable Throwable cause) {
+      this(message, cause, "");
+    }
+
+    Refused(String message, @Nullable Throwable cause, String loss) {
       super(message, cause);
+      this.loss = loss;
     }
   }
 
@@ -149,7 +158,8 @@ public record Agents(RestClient client) {
     var state =
         call(node, () -> RecordJson.read(client.post(path(node) + "/jobs", RecordJson.write(job)), JobState.class));
     if (state.state() == JobState.State.FAILED) {
-      throw new Refused("node " + node + ": " + printable(state.message()), null);
+      throw new Refused("node " + node + ": " + printable(state.message()), null,
+          state.results().getOrDefault(Loss.RESULT, ""));
     }
     var results = new HashMap<>(state.results());
     results.computeIfPresent("warning", (_, text) -> printable(text));

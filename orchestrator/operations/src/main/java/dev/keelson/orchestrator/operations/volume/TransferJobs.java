@@ -64,7 +64,16 @@ final class TransferJobs {
   }
 
   private Outcome poll(TransferState state, String node, Kind kind) throws Agents.Failure, InterruptedException {
-    var job = agents.poll(node, job(state, kind));
+    var request = job(state, kind);
+    JobState job;
+    try {
+      job = agents.poll(node, request);
+    } catch (Agents.Refused failed) {
+      if (kind == Kind.RESTORE && !failed.loss.isEmpty()) {
+        new RestoreLosses(new Catalog(agents.client())).record(node, request, failed.loss);
+      }
+      throw failed;
+    }
     silentSince.remove(node);
     return job.state() == JobState.State.DONE ? new Outcome.Done(job.results().getOrDefault(state.volume().name(), ""))
         : new Outcome.Pending(job.message());

@@ -7,7 +7,6 @@ import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Verdict;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +52,7 @@ record AuditPlan(Audit audit, boolean isNews) {
     var news = lost.stream().filter(copy -> !before.lost().contains(copy.snapshot())
         && (expected.contains(copy) || !survey.problem(copy).isEmpty())).toList();
     var shown = !news.isEmpty() ? news : record.copies().stream().limit(1).filter(lost::contains).toList();
-    var problem = shown.isEmpty() ? "" : describe(record.volume(), shown, survey.problem(shown.getFirst()));
+    var problem = shown.isEmpty() ? "" : Audit.describe(record.volume(), shown, survey.problem(shown.getFirst()));
     // A corrupt file is known to be gone only if every node that may have it has read again. Without its
     // repository, a node has read nothing.
     boolean isComplete = record.copies().stream().noneMatch(copy -> survey.of(copy) == Survey.Condition.UNKNOWN)
@@ -63,12 +62,5 @@ record AuditPlan(Audit audit, boolean isNews) {
     boolean advances = !series.interval().isZero() && before.reread().isEmpty() && !survey.verdicts().isEmpty();
     return new AuditPlan(new Audit(lost.stream().map(Copy::snapshot).toList(), problem, reread,
         before.round() + (advances ? 1 : 0)), !news.isEmpty());
-  }
-
-  static String describe(String volume, List<Copy> lost, String cause) {
-    var first = lost.getFirst();
-    return "snapshot " + first.snapshot() + " of " + first.time()
-        + (lost.size() > 1 ? " and " + (lost.size() - 1) + " more" : "") + " cannot be restored: "
-        + (cause.isEmpty() ? "it is missing from " + first.base() + "/" + volume : cause);
   }
 }

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Verdict;
 import java.io.IOException;
@@ -56,7 +57,7 @@ record Holders(RestClient client, Map<String, Boolean> ready, Map<String, String
     try {
       var verdict = RecordJson.parse(results.getOrDefault(job.items().getFirst().volume(), ""), Verdict.class);
       return new Verdict(verdict.intact(), Agents.printable(verdict.problem()),
-          verdict.reread().matches("\\d{1,3}/\\d{1,3}") ? verdict.reread() : "", verdict.restored());
+          Handling.validPart(verdict.reread()), verdict.restored());
     } catch (IllegalArgumentException malformed) {
       throw new IOException("node " + node + " reported no result; see the log of its agent", malformed);
     }

@@ -54,7 +54,7 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
       try {
         var verdict = ask(holders, node.orElse(copy.node()), record.withCopies(List.of(copy)), saved, depth);
         var problem = verdict.intact().contains(copy.snapshot()) ? ""
-            : AuditPlan.describe(record.volume(), List.of(copy), verdict.problem());
+            : Audit.describe(record.volume(), List.of(copy), verdict.problem());
         now.ifPresent(known -> note(known, copy, problem, verdict.reread()));
         if (problem.isEmpty()) {
           out.accept(claim + ": snapshot " + copy.snapshot() + " of " + copy.time() + success(verdict, depth));

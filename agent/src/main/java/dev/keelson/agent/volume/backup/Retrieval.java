@@ -1,0 +1,48 @@
+package dev.keelson.agent.volume.backup;
+
+import dev.keelson.orchestrator.volume.data.Handling;
+import dev.keelson.orchestrator.volume.data.Loss;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Restores a snapshot, and tells a damaged repository from other failures. It repairs nothing. */
+record Retrieval(Restic restic, Consumer<String> progress) {
+  /** Restores the first of the snapshots that exists, and returns its id. May throw {@link SnapshotLost}. */
+  String of(List<String> candidates, Path data) throws IOException, InterruptedException {
+    var present = restic.existing(candidates);
+    if (present.orElse(List.of()).isEmpty()) {
+      var message = restic.location()
+          + " has none of the volume's snapshots; copy the repository there, or set --backup-volumes-repository";
+      // An absent repository may only be unmounted, or on another node.
+      throw present.isEmpty() ? new IOException(message) : new SnapshotLost(message, new Loss(candidates, "", ""));
+    }
+    var id = present.orElseThrow().getFirst();
+    try {
+      restic.extract(id, data, false, progress);
+      return id;
+    } catch (ResticErrors.Unexplained failed) {
+      var loss = loss(id, failed);
+      throw loss.isPresent() ? new SnapshotLost(loss.get().problem(), loss.get()) : failed;
+    }
+  }
+
+  /** Reads no data, because the user waits to try another snapshot. The next backup searches for a corrupt file. */
+  private Optional<Loss> loss(String id, ResticErrors.Unexplained failed) throws InterruptedException {
+    if (!failed.corruption.isEmpty()) {
+      return Optional.of(new Loss(List.of(id), Examination.damage(restic, failed.corruption) + Examination.REMEDY,
+          Handling.ALL_DATA));
+    }
+    try {
+      // restic words a missing file like a mount or a connection that has gone, so only a check can tell.
+      var verdict = new Examination(restic, progress).of(List.of(id), "", false).verdict();
+      return verdict.intact().isEmpty() ? Optional.of(new Loss(List.of(id), verdict.problem(), verdict.reread()))
+          : Optional.empty();
+    } catch (IOException unchecked) {
+      failed.addSuppressed(unchecked);
+      return Optional.empty();
+    }
+  }
+}
