@@ -23,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +54,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     } catch (IOException | UserError failed) {
       return Optional.of(names(due.stream().flatMap(List::stream).toList()) + ": " + Jobs.cause(failed));
     }
-    var lacking = new ArrayList<LocalClaim>();
-    var causes = new ArrayList<String>();
+    var lacking = new LinkedHashMap<String, List<LocalClaim>>();
     var mount = known.values().stream().flatMap(this::copies).filter(copy -> !copy.mount().isEmpty())
         .max(Comparator.comparingLong(Copy::revision)).map(Copy::mount).orElse("");
     for (var group : due) {
@@ -63,13 +63,22 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
         try {
           mount = copy(part, mount, repository).orElse(mount);
         } catch (IOException | UserError | Refusal | Unreachable failed) {
-          lacking.addAll(part);
-          causes.add(Jobs.cause(failed));
-          progress.accept("Failed to back up " + names(part) + ": " + causes.getLast());
+          var cause = Jobs.cause(failed);
+          lacking.computeIfAbsent(cause, _ -> new ArrayList<>()).addAll(part);
+          progress.accept("Failed to back up " + names(part) + ": " + cause);
         }
       }
     }
-    return causes.stream().findFirst().map(cause -> names(lacking) + ": " + cause);
+    return summary(lacking);
+  }
+
+  /** Takes the claims by their cause. It gives only the first cause, because each can fill several lines. */
+  private static Optional<String> summary(Map<String, List<LocalClaim>> lacking) {
+    var others = lacking.values().stream().skip(1).flatMap(List::stream).toList();
+    var rest = others.isEmpty() ? "" : " (" + others.size() + " more failed for "
+        + (lacking.size() == 2 ? "another cause, which is" : "other causes, which are") + " in the log: "
+        + names(others) + ")";
+    return lacking.entrySet().stream().findFirst().map(first -> names(first.getValue()) + ": " + first.getKey() + rest);
   }
 
   /** The namespaces take turns, so that one with many slow volumes does not keep all others waiting. */

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -411,5 +412,19 @@ final class VolumeBackupsTest implements Transport {
     assertEquals("1/120", jobs.getLast().items().getFirst().handling().read());
     copy("all", Instant.MAX);
     assertEquals(check == JobState.State.DONE ? "7/256" : "", jobs.getLast().items().getFirst().handling().read());
+  }
+
+  @Test
+  void a_cause_is_given_for_its_own_claims_and_the_other_failed_ones_are_counted() throws Exception {
+    claim("a", "n1", "");
+    claim("b", "n1", "");
+    var first = "shop/a, shop/b: node n1 is not Ready; start it, or restore its volumes on another node";
+    assertEquals(Optional.of(first), copy("all", Instant.MAX));
+    claim("c", "n2", "");
+    assertEquals(Optional.of(first + " (1 more failed for another cause, which is in the log: shop/c)"),
+        copy("all", Instant.MAX));
+    IntStream.range(10, 40).forEach(number -> claim("d" + number, "n" + number, ""));
+    var text = copy("all", Instant.MAX).orElseThrow();
+    assertTrue(text.startsWith(first + " (31 more failed for other causes") && text.endsWith("d18 and 21 more)"), text);
   }
 }
