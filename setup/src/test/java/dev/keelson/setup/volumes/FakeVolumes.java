@@ -47,7 +47,8 @@ public final class FakeVolumes implements Transport {
   public Node node(String name, boolean isReady, String... claims) {
     var node = Node.of(Yaml.object("""
         {metadata: {name: %s, annotations: {%s: 'true', %s: 99000000000 v1}},
-         status: {nodeInfo: {kubeletVersion: v1}, conditions: [{type: Ready, status: '%s'}]}}
+         status: {allocatable: {cpu: 2, pods: 9}, nodeInfo: {kubeletVersion: v1},
+           conditions: [{type: Ready, status: '%s'}]}}
         """.formatted(name, NodeCredentials.VERIFIABLE, LocalStorage.ROOM, isReady ? "True" : "Unknown")));
     put("nodes", node.tree());
     var used = Stream.of(claims).collect(Collectors.toMap(claim -> "pv-" + claim, _ -> 2048L));
@@ -64,9 +65,17 @@ public final class FakeVolumes implements Transport {
 
   /** The pod is deleted by the first transfer. */
   void pod(String... claims) {
-    put("pods", Yaml.object("{metadata: {name: app, namespace: shop}, spec: {volumes: [%s]}}".formatted(
-        Stream.of(claims).map(claim -> "{persistentVolumeClaim: {claimName: " + claim + "}}")
-            .collect(Collectors.joining(", ")))));
+    podOn("", 0, claims);
+  }
+
+  /** The same with a request for CPUs, of which a node has two. With an empty node, it is Pending. */
+  void podOn(String node, int cpus, String... claims) {
+    var volumes = Stream.of(claims).map(claim -> "{persistentVolumeClaim: {claimName: " + claim + "}}")
+        .collect(Collectors.joining(", "));
+    put("pods", Yaml.object("""
+        {metadata: {name: app, namespace: shop, uid: app},
+         spec: {nodeName: '%s', containers: [{name: c, resources: {requests: {cpu: %d}}}], volumes: [%s]}}
+        """.formatted(node, cpus, volumes)));
   }
 
   void delete(String path) {

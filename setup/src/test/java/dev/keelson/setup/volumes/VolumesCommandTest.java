@@ -1,6 +1,7 @@
 package dev.keelson.setup.volumes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -383,5 +384,77 @@ final class VolumesCommandTest {
       return now;
     }, Optional.of(backup))::restore);
     assertPrinted("is incomplete, and has only the earlier snapshot");
+  }
+
+  /** A pod on n1 uses db and log, and n2 is empty. */
+  private void deployTwoClaims() {
+    api.node("n1", true, "db", "log");
+    api.node("n2", true);
+    api.claim("log", "n1");
+    api.backUp("log", 1);
+    api.podOn("n1", 1, "db", "log");
+  }
+
+  @Test
+  void a_restore_does_not_separate_the_claims_of_a_working_pod() {
+    deployTwoClaims();
+    assertNotEquals(0, run("restore shop/db --node=n2"));
+    assertPrinted("its pods also use shop/log on n1");
+    assertPrinted("keelson volumes move shop/db n2");
+    assertEquals(List.of(), api.transfers);
+    run("restore shop/db --node=n2 --to=copy"); // the fake cannot finish the restore of a new claim
+    assertEquals(List.of("n2"), api.transfers.stream().map(Transfer::target).toList());
+    api.podOn("n1", 1, "db", "log");
+    assertEquals(0, run("restore shop/db --node=n1"));
+    assertFalse(out.toString().contains("Warning"), out::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"down", "removed", "silent", "wiped", "without log", "cordoned"})
+  void claims_leave_a_lost_node_one_after_another(String loss) {
+    deployTwoClaims();
+    switch (loss) {
+      case "down" -> api.node("n1", false, "db", "log");
+      case "removed" -> api.delete("nodes/n1");
+      case "silent" -> api.silence("n1");
+      case "wiped" -> api.node("n1", true);
+      case "without log" -> api.node("n1", true, "db");
+      default -> api.node("n1", true, "db", "log").editSpec().setUnschedulable(true);
+    }
+    assertEquals(0, run("restore shop/db --node=n2 --allow-older"), out::toString);
+    assertPrinted("Warning: the pods of shop/db also use shop/log on n1");
+    api.podOn("", 1, "db", "log");
+    out.getBuffer().setLength(0);
+    assertEquals(0, run("restore shop/log --node=n2 --allow-older"), out::toString);
+    assertFalse(out.toString().contains("Warning"), out::toString);
+  }
+
+  @Test
+  void a_switch_to_a_copy_names_the_claims_that_must_follow() {
+    deployTwoClaims();
+    api.report("n1", Map.of(), new NodeCopy("pv-db", NodeCopy.Role.LIVE, "/v/pv-db", 9),
+        new NodeCopy("pv-log", NodeCopy.Role.LIVE, "/v/pv-log", 9));
+    api.report("n2", Map.of(), new NodeCopy("pv-db", NodeCopy.Role.LIVE, "/v/pv-db", 9));
+    assertEquals(0, run("restore shop/db --from-copy=n2"), out::toString);
+    assertPrinted("Warning: the pods of shop/db also use shop/log on n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, n1, false", "false, n1, true", "false, '', true", "true, '', true"})
+  void a_pod_that_would_not_fit_stops_a_restore_only_if_it_works(boolean isUp, String podNode, boolean restores) {
+    api.node("n1", isUp, "db");
+    api.node("n2", true);
+    api.podOn(podNode, 3, "db");
+    assertEquals(restores, run("restore shop/db --node=n2") == 0, out::toString);
+    assertPrinted((restores ? "Warning: " : "") + "pod shop/app would not be scheduled on node n2 (Insufficient cpu)");
+  }
+
+  @Test
+  void a_restore_of_all_missing_claims_does_not_warn_of_those_that_follow() throws Exception {
+    deployTwoClaims();
+    api.delete("nodes/n1");
+    restoreMissing(false);
+    assertEquals(List.of("n2", "n2"), api.transfers.stream().map(Transfer::target).toList());
+    assertFalse(out.toString().contains("Warning"), out::toString);
   }
 }

@@ -358,7 +358,8 @@ final class TransfersTest {
     var before = catalog.find("data").orElseThrow();
     nodes.agent(node, "data").failsNextJob = true;
     nodes.agent(node, "data").failure = loss.isEmpty() ? Map.of() : Map.of("loss", loss);
-    nodes.transfers().restore(before, before.copies(), CLAIM, node, new Repository(base, "", "", Map.of(), ""));
+    nodes.transfers().restore(before, before.copies(), CLAIM, new Destination(node, false, _ -> { }),
+        new Repository(base, "", "", Map.of(), ""));
     assertEquals(List.of(Phase.FAILED), driveTo(Phase.DONE, "data"));
 
     var after = catalog.find("data").orElseThrow();

@@ -140,7 +140,7 @@ final class TwoNodes implements Transport {
   String restore(ObjectKey into, String node) throws IOException, InterruptedException {
     var from = new BackupRecord("data", "default", "data", "local", List.of("ReadWriteOnce"), false,
         Map.of("app", "db"), List.of(COPY));
-    return transfers().restore(from, from.copies(), into, node, Repository.NONE);
+    return transfers().restore(from, from.copies(), into, new Destination(node, false, _ -> { }), Repository.NONE);
   }
 
   void await(String volume) throws IOException, InterruptedException {

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +54,11 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
     return Optional.of(claim.spec().volumeName()).filter(name -> !name.isEmpty())
         .flatMap(name -> client.find(PersistentVolume.TYPE, ObjectKey.of(name)))
         .filter(volume -> PersistentVolumes.isFor(volume, claim) && PersistentVolumes.localNode(volume).isPresent());
+  }
+
+  /** The node of one of the volumes after its running transfer. */
+  static String comingNode(PersistentVolume volume) {
+    return Transfer.running(volume).map(Transfer::target).or(() -> PersistentVolumes.localNode(volume)).orElseThrow();
   }
 
   private static Pod successor(ApiClient client, Pod pod) {

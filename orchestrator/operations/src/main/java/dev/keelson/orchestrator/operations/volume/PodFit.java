@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Asks the scheduler's filters whether the pods of a move would fit among the others on a node. The data would
- * otherwise arrive where its pods stay Pending. One thread.
+ * Asks the scheduler's filters whether the pods of a move or restore would fit among the others on a node. The data
+ * would otherwise arrive where its pods stay Pending. One thread.
  */
 final class PodFit {
   /** Those that depend on other pods. {@link TargetPlan} words the remedies for the node's own properties. */
@@ -34,12 +34,19 @@ final class PodFit {
   private final List<Filter> filters = SchedulerConfiguration.usual().profiles().firstEntry().getValue().filters()
       .stream().filter(filter -> FILTERS.contains(filter.name())).toList();
   private final ClusterState state = new ClusterState();
-  private final List<Pod> moving = new ArrayList<>();
-  private final List<Pod> staying = new ArrayList<>();
+  private final List<Pod> moving;
+  private final List<Pod> staying;
   private final PodsOnly cluster;
 
   /** Pods that are Pending or terminating lose nothing by the move, and do not count. */
   PodFit(List<Node> nodes, List<Pod> pods, Set<String> movingUids, List<Namespace> namespaces) {
+    this(nodes, pods.stream().filter(pod -> isPlaced(pod) && movingUids.contains(pod.uid())).toList(),
+        pods.stream().filter(pod -> !movingUids.contains(pod.uid())).toList(), namespaces);
+  }
+
+  private PodFit(List<Node> nodes, List<Pod> moving, List<Pod> others, List<Namespace> namespaces) {
+    this.moving = moving;
+    this.staying = others.stream().filter(PodFit::isPlaced).toList();
     var labels = new HashMap<String, Map<String, String>>();
     namespaces.forEach(namespace -> labels.put(namespace.name(), Map.copyOf(namespace.metadata().labels())));
     cluster = new PodsOnly() {
@@ -49,15 +56,33 @@ final class PodFit {
       }
     };
     nodes.forEach(node -> state.put(NodeReader.read(node)));
-    pods.stream().filter(pod -> !pod.spec().nodeName().isEmpty() && !pod.isDeleting() && !PodPhases.isEnded(pod))
-        .forEach(pod -> (movingUids.contains(pod.uid()) ? moving : staying).add(pod));
     staying.forEach(pod -> state.put(PodReader.read(pod)));
   }
 
+  private static boolean isPlaced(Pod pod) {
+    return !pod.spec().nodeName().isEmpty() && !pod.isDeleting() && !PodPhases.isEnded(pod);
+  }
+
   static PodFit read(RestClient client, List<Node> nodes, List<Pod> moving) {
-    return moving.isEmpty() ? new PodFit(nodes, List.of(), Set.of(), List.of()) : new PodFit(nodes,
-        client.list(Pod.TYPE, Selection.ALL, pod -> pod.editMetadata().removeManagedFields().removeAnnotations()),
-        moving.stream().map(Pod::uid).collect(Collectors.toSet()), client.list(Namespace.TYPE, Selection.ALL));
+    return moving.isEmpty() ? new PodFit(nodes, List.of(), Set.of(), List.of())
+        : new PodFit(nodes, allPods(client), uids(moving), client.list(Namespace.TYPE, Selection.ALL));
+  }
+
+  /** Also counts Pending pods, as those of a lost node are, and terminating ones while there is no successor. */
+  static PodFit readWithStopped(RestClient client, List<Node> nodes, List<Pod> moving) {
+    var uids = uids(moving);
+    var successors = moving.stream().filter(pod -> !pod.isDeleting()).toList();
+    return new PodFit(nodes, successors.isEmpty() ? moving : successors,
+        allPods(client).stream().filter(pod -> !uids.contains(pod.uid())).toList(),
+        client.list(Namespace.TYPE, Selection.ALL));
+  }
+
+  private static List<Pod> allPods(RestClient client) {
+    return client.list(Pod.TYPE, Selection.ALL, pod -> pod.editMetadata().removeManagedFields().removeAnnotations());
+  }
+
+  private static Set<String> uids(List<Pod> pods) {
+    return pods.stream().map(Pod::uid).collect(Collectors.toSet());
   }
 
   Optional<String> obstacle(String node) {

@@ -112,10 +112,10 @@ public record Transfers(RestClient client) {
    *
    * @param candidates the first one that the repository has is restored
    * @param into is created if it does not exist
-   * @param node empty to choose one
    */
-  public String restore(BackupRecord from, List<Copy> candidates, ObjectKey into, String node, Repository repository)
-      throws IOException, InterruptedException {
+  public String restore(BackupRecord from, List<Copy> candidates, ObjectKey into, Destination where,
+      Repository repository) throws IOException, InterruptedException {
+    var node = where.node();
     if (candidates.isEmpty()) {
       throw new IOException("claim " + from.claim() + " has no such backup; \"keelson volumes backups\" lists them");
     }
@@ -142,8 +142,10 @@ public record Transfers(RestClient client) {
     // Only the repository knows how much a plain volume holds, so the agent checks that.
     var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods(), Optional.empty());
     var wanted = node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node;
+    var nodes = nodes(wanted);
     var transfer = Transfer.begin(random(ID_BYTES), new Transfer.Restore(from.volume(), snapshots), plan.source(),
-        plan.choose(nodes(wanted), wanted), version());
+        plan.choose(nodes, wanted), version());
+    new RestoreFit(client, into, group, nodes, transfer).check(where.othersFollow()).forEach(where.warn());
     // With the labels, an operator would mistake a claim of another name for one of its own.
     var labels = into.equals(new ObjectKey(from.namespace(), from.claim())) ? from.labels() : Map.<String, String>of();
     return start(volume != null ? volume : NewClaim.volume(client, from, bytes, into, transfer), transfer,
@@ -151,7 +153,9 @@ public record Transfers(RestClient client) {
   }
 
   /** Starts to switch a claim to a copy of its data that a node has, and returns the name of the volume. */
-  public String adopt(ObjectKey claim, String node, Transfer.Adopt copy) throws IOException, InterruptedException {
+  public String adopt(ObjectKey claim, Destination where, Transfer.Adopt copy)
+      throws IOException, InterruptedException {
+    var node = where.node();
     var last = runningFor(claim).orElse(null);
     if (last != null && !givesWay(last)) {
       if (last.transfer().work().equals(copy) && last.transfer().target().equals(node)) {
@@ -160,9 +164,13 @@ public record Transfers(RestClient client) {
       throw busy(last.volume(), last.transfer());
     }
     var volume = volumeOf(claim);
-    var plan = new TargetPlan(nodeOf(volume), 0, ClaimGroup.of(client, claim).pods(), Optional.empty());
-    return start(volume, Transfer.begin(random(ID_BYTES), copy, plan.source(), plan.choose(nodes(node), node),
-        version()), new TransferSecret.Content("", Repository.NONE, Map.of(), takeOver(volume, last), Map.of()));
+    var group = ClaimGroup.of(client, claim);
+    var plan = new TargetPlan(nodeOf(volume), 0, group.pods(), Optional.empty());
+    var nodes = nodes(node);
+    var transfer = Transfer.begin(random(ID_BYTES), copy, plan.source(), plan.choose(nodes, node), version());
+    var pods = takeOver(volume, last);
+    new RestoreFit(client, claim, group, nodes, transfer).check(where.othersFollow()).forEach(where.warn());
+    return start(volume, transfer, new TransferSecret.Content("", Repository.NONE, Map.of(), pods, Map.of()));
   }
 
   /** Returns the saved pods of the transfer that has given way. Throws if the volume has another one by now. */
@@ -194,8 +202,7 @@ public record Transfers(RestClient client) {
 
   /** The claim's own node, else that of its pods' other volumes, else the one that may have the only repository. */
   private String usualNode(ClaimGroup group, TargetPlan plan, Copy copy) {
-    return group.volumes().stream()
-        .map(volume -> Transfer.running(volume).map(Transfer::target).orElseGet(() -> nodeOf(volume)))
+    return group.volumes().stream().map(ClaimGroup::comingNode)
         .filter(node -> new Agents(client).isUp(node)).findFirst()
         .or(() -> client.list(Node.TYPE, Selection.ofFields("metadata.name=" + copy.node())).stream()
             .filter(node -> plan.obstacle(node).isEmpty()).map(Node::name).findFirst())

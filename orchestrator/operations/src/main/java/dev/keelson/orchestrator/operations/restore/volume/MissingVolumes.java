@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.operations.volume.Destination;
 import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.operations.volume.RestoreHistory;
 import dev.keelson.orchestrator.status.Refusal;
@@ -189,7 +190,8 @@ public final class MissingVolumes {
           + "); \"keelson volumes\" lists it when they are back");
     }
     try {
-      var _ = restoring.start(backups, from, store, claim.key(), nodeOfGroup(claim));
+      var where = new Destination(nodeOfGroup(claim), true, restoring::warn);
+      var _ = restoring.start(backups, from, store, claim.key(), where);
       started.add(claim);
     } catch (IOException | UserError | Refusal failed) {
       fail(claim, Causes.of(failed));

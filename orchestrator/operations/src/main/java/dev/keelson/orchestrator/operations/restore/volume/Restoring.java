@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Agents;
+import dev.keelson.orchestrator.operations.volume.Destination;
 import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.operations.volume.Transfers;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -44,7 +45,8 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
       throw new UserError("did not restore " + claim + ": " + doubt.get() + "; to use the backup, add --allow-older");
     }
     doubt.ifPresent(text -> out.accept(claim + ": " + text));
-    new Moving(client, out).follow(start(backups, from, Optional.empty(), into.orElse(claim), node));
+    var where = new Destination(node, false, this::warn);
+    new Moving(client, out).follow(start(backups, from, Optional.empty(), into.orElse(claim), where));
   }
 
   /** Whoever restores a claim that has its data wants to go back. Otherwise the user may believe that it is lost. */
@@ -69,14 +71,15 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
    *
    * @param store the backup of the store that the data is to match
    */
-  String start(ClaimBackups backups, BackupRecord from, Optional<Manifest> store, ObjectKey into, String node)
+  String start(ClaimBackups backups, BackupRecord from, Optional<Manifest> store, ObjectKey into, Destination where)
       throws IOException, InterruptedException {
     var choices = store.map(manifest -> manifest.choices(from.copies())).orElse(from.copies().subList(0, 1));
     var chosen = choices.getFirst();
     var usable = from.copies().stream().filter(copy -> base.isPresent() || copy.base().equals(chosen.base())).toList();
     var candidates = usable.stream().filter(copy -> allowsOlder || choices.contains(copy)).limit(CANDIDATES_MAX)
         .toList();
-    var volume = new Transfers(client).restore(from, candidates, into, node, s3.repository(base.orElse(chosen.base())));
+    var repository = s3.repository(base.orElse(chosen.base()));
+    var volume = new Transfers(client).restore(from, candidates, into, where, repository);
     out.accept(into + ": using snapshot " + chosen.snapshot() + ", saved at " + chosen.time() + " on node "
         + chosen.node() + ", of " + backups.owner(from));
     backups.alternatives(from.volume()).forEach(out);
@@ -112,7 +115,7 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
             + ": choose another from \"keelson volumes\", as NODE:PATH");
       }
       requireUpgraded(claim.node(), found.node());
-      var _ = new Transfers(client).adopt(key, found.node(),
+      var _ = new Transfers(client).adopt(key, new Destination(found.node(), false, this::warn),
           new Transfer.Adopt(found.copy().role() == NodeCopy.Role.LIVE ? "" : found.copy().name()));
     }
     new Moving(client, out).follow(volume);
@@ -127,6 +130,10 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
             + " machine first");
       }
     }
+  }
+
+  void warn(String text) {
+    out.accept("Warning: " + text);
   }
 
   private Optional<LocalClaim> find(ObjectKey claim) {
