@@ -129,20 +129,35 @@ public final class Backups {
       }
     }
     progress.accept("pausing the pods");
-    var paused = pause.run(job.items().stream().map(Item::volume).toList(), fileSystems, warnings::add, () -> {
+    var ofPause = new TreeSet<String>();
+    try {
+      results.putAll(pauseAndFinish(backups, fileSystems, ofPause::add));
+    } catch (IOException failed) {
+      // A failed job has no results, and an invalid timeout may be why its hook has failed.
+      throw ofPause.isEmpty() ? failed
+          : new IOException(failed.getMessage() + "; warning: " + String.join("; ", ofPause), failed);
+    }
+    warnings.addAll(ofPause);
+    if (!warnings.isEmpty()) {
+      results.put("warning", String.join("; ", warnings));
+    }
+    return results;
+  }
+
+  private Map<String, String> pauseAndFinish(List<VolumeBackup> backups, List<Path> fileSystems, Consumer<String> warn)
+      throws IOException, InterruptedException {
+    var paused = pause.run(backups.stream().map(VolumeBackup::volume).toList(), fileSystems, warn, () -> {
       for (var backup : backups) {
         backup.duringPause();
       }
     });
+    var results = new LinkedHashMap<String, String>();
     for (var backup : backups) {
       var snapshot = backup.afterPause();
       results.put(backup.volume(), snapshot.id());
       results.put(backup.volume() + ".bytes", Long.toString(snapshot.bytes()));
     }
     results.put("pauseMillis", Long.toString(paused.toMillis()));
-    if (!warnings.isEmpty()) {
-      results.put("warning", String.join("; ", warnings));
-    }
     return results;
   }
 

@@ -240,4 +240,15 @@ final class BackupsTest {
       server.stop(0);
     }
   }
+
+  @Test
+  void a_failed_backup_names_the_invalid_timeout_of_its_hook() throws Exception {
+    try (var node = new BackupFixture(directory, "ext4")) {
+      Files.writeString(node.data.resolve("file"), "text");
+      node.hook("pre", "false");
+      BackupFixture.annotate(node.pod, "pre.", "timeout", "5 minutes");
+      fails("Continue; warning: the annotation pre.hook.backup.velero.io/timeout of pod ns/db is invalid",
+          () -> backup(node));
+    }
+  }
 }
