@@ -396,12 +396,8 @@ final class VolumesCommandTest {
   }
 
   @Test
-  void a_restore_does_not_separate_the_claims_of_a_working_pod() {
+  void a_restore_that_separates_no_claims_does_not_warn() {
     deployTwoClaims();
-    assertNotEquals(0, run("restore shop/db --node=n2"));
-    assertPrinted("its pods also use shop/log on n1");
-    assertPrinted("keelson volumes move shop/db n2");
-    assertEquals(List.of(), api.transfers);
     run("restore shop/db --node=n2 --to=copy"); // the fake cannot finish the restore of a new claim
     assertEquals(List.of("n2"), api.transfers.stream().map(Transfer::target).toList());
     api.podOn("n1", 1, "db", "log");
@@ -410,8 +406,8 @@ final class VolumesCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"down", "removed", "silent", "wiped", "without log", "cordoned"})
-  void claims_leave_a_lost_node_one_after_another(String loss) {
+  @CsvSource({"down", "removed", "silent", "wiped", "without log", "cordoned", "working"})
+  void claims_leave_a_node_one_after_another(String loss) {
     deployTwoClaims();
     switch (loss) {
       case "down" -> api.node("n1", false, "db", "log");
@@ -419,7 +415,8 @@ final class VolumesCommandTest {
       case "silent" -> api.silence("n1");
       case "wiped" -> api.node("n1", true);
       case "without log" -> api.node("n1", true, "db");
-      default -> api.node("n1", true, "db", "log").editSpec().setUnschedulable(true);
+      case "cordoned" -> api.node("n1", true, "db", "log").editSpec().setUnschedulable(true);
+      default -> { }
     }
     assertEquals(0, run("restore shop/db --node=n2 --allow-older"), out::toString);
     assertPrinted("Warning: the pods of shop/db also use shop/log on n1");

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds out whether the pods of a claim can start after its restore. A recovery is never refused, because its data is
- * better on the wrong node than nowhere, and because it takes the claims of a pod one after another.
+ * better on the wrong node than nowhere. Nor is the separation of a pod's claims, which are restored one at a time.
  *
  * @param transfer has not begun yet
  */
@@ -25,23 +25,16 @@ record RestoreFit(RestClient client, ObjectKey claim, ClaimGroup group, List<Nod
     var target = transfer.target();
     boolean leaves = !target.equals(transfer.source()) && !group.pods().isEmpty();
     // A switch to a copy has no choice of the node.
-    boolean canStay = leaves && transfer.work() instanceof Transfer.Restore && isIntactAtSource();
-    var move = "\"keelson volumes move " + claim + " " + target + "\"";
-    var apart = apart().filter(_ -> !othersFollow);
-    if (apart.isPresent() && canStay && !TargetPlan.hidden(nodes, transfer.source()).contains(target)) {
-      throw new IOException("did not restore " + claim + " on " + target + ": its pods also use " + apart.get()
-          + ", and could not start; leave out --node, or first run " + move + ", or cordon " + transfer.source()
-          + " and restore each claim");
-    }
-    if (canStay) {
+    if (leaves && transfer.work() instanceof Transfer.Restore && isIntactAtSource()) {
       var obstacle = PodFit.read(client, nodes, group.pods()).obstacle(target);
       if (obstacle.isPresent()) {
         throw new IOException("did not restore " + claim + ": " + obstacle.get());
       }
     }
     var warnings = new ArrayList<String>();
-    apart.ifPresent(names -> warnings.add("the pods of " + claim + " also use " + names + ", and cannot start until all"
-        + " are on one node; restore those on " + target + " too, or run " + move + " if their nodes have the data"));
+    apart().filter(_ -> !othersFollow).ifPresent(names -> warnings.add("the pods of " + claim + " also use " + names
+        + ", and cannot start until all are on one node; restore those on " + target + " too, or run \"keelson volumes"
+        + " move " + claim + " " + target + "\" if their nodes have the data"));
     if (leaves) {
       PodFit.readWithStopped(client, nodes, group.pods()).obstacle(target).ifPresent(warnings::add);
     }

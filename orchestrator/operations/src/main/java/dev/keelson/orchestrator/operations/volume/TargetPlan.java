@@ -50,20 +50,15 @@ record TargetPlan(String source, long bytes, List<Pod> pods, Optional<PodFit> fi
 
   /** The same for a move, in which the source connects to the target. */
   String chooseReachable(List<Node> nodes, String wanted) throws IOException {
-    var hidden = hidden(nodes, source);
+    var router = nodes.stream().filter(node -> node.name().equals(source)).findAny().flatMap(NodeIps::router);
+    var hidden = nodes.stream().filter(node -> NodeIps.isBehindNat(node) && !NodeIps.router(node).equals(router))
+        .map(Node::name).toList();
     var reachable = nodes.stream().filter(node -> !hidden.contains(node.name())).toList();
     if (wanted.isEmpty() ? !hidden.isEmpty() && reachable.size() <= 1 : hidden.contains(wanted)) {
       throw new IOException((wanted.isEmpty() ? "every other node" : "node " + wanted) + " is behind NAT, where node "
           + source + " cannot connect to it; back the volume up, and restore it there");
     }
     return choose(reachable, wanted);
-  }
-
-  /** The nodes to which the source cannot connect. */
-  static List<String> hidden(List<Node> nodes, String source) {
-    var router = nodes.stream().filter(node -> node.name().equals(source)).findAny().flatMap(NodeIps::router);
-    return nodes.stream().filter(node -> NodeIps.isBehindNat(node) && !NodeIps.router(node).equals(router))
-        .map(Node::name).toList();
   }
 
   Optional<String> obstacle(Node node) {
