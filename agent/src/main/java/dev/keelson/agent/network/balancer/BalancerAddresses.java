@@ -141,11 +141,14 @@ public final class BalancerAddresses implements AutoCloseable {
         Shares.brokenPaths(PeerReports.unreachable(all), settings.nodeName(), seen.silent, seen.responding);
     var lost = all.stream().filter(node -> seen.silent.contains(node.name()) && !node.status().isTrue("Ready"))
         .map(Node::name).collect(Collectors.toSet());
+    var alone = nodes.lister().get(ObjectKey.of(settings.nodeName()))
+        .filter(_ -> seen.responding.isEmpty() && !seen.silent.isEmpty());
     var places = new HashMap<String, AddressProbe.Place>();
     for (var key : balanced) {
       services.service(key).ifPresent(service -> Shares.addresses(service).forEach(address -> {
         var slices = services.slices(key);
-        var alive = Shares.isStranded(slices, lost) ? Set.<String>of() : Shares.candidates(address, all);
+        var alive = new HashSet<>(Shares.isStranded(slices, lost) ? Set.of() : Shares.candidates(address, all));
+        alone.filter(self -> Shares.servesAlone(self, slices)).ifPresent(self -> alive.add(self.name()));
         var line = Shares.line(address, service, slices, Shares.reaching(slices, alive, unreachable));
         int place = line.indexOf(settings.nodeName());
         if (place > 0) {

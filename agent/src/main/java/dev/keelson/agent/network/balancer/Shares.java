@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.balancer;
 
 import dev.keelson.orchestrator.client.liveness.PeerReports;
+import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Service;
@@ -104,6 +105,14 @@ final class Shares {
   }
 
   /**
+   * Whether a node that reaches no other stays a candidate although the servers have declared it lost. That news can
+   * arrive through a one-way partition, and the other side may have no endpoint.
+   */
+  static boolean servesAlone(Node self, Collection<EndpointSlice> slices) {
+    return Machines.isLost(self) && !isExcluded(self) && hosts(slices).contains(self.name());
+  }
+
+  /**
    * Nodes with a ready endpoint, or if there is none, with one that still responds while it terminates: packets must
    * stay on the node where they arrive, so they are sent there.
    */
@@ -147,7 +156,10 @@ final class Shares {
   }
 
   private static boolean isReady(Node node) {
-    return node.status().isTrue("Ready")
-        && !node.metadata().labels().containsKey("node.kubernetes.io/exclude-from-external-load-balancers");
+    return node.status().isTrue("Ready") && !isExcluded(node);
+  }
+
+  private static boolean isExcluded(Node node) {
+    return node.metadata().labels().containsKey("node.kubernetes.io/exclude-from-external-load-balancers");
   }
 }

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,16 +126,27 @@ class SuccessionTest {
     new SampleCluster().service("web", SPEC, STATUS)
         .endpoint(80, "10.244.9.2", "nodeName: 'lost', conditions: {ready: false}").put(api);
     Objects.requireNonNull(agents.get(owner)).follow(Set.of("lost"), Set.of());
-    var device = new Device(network.machine(owner).tools());
-    while (!device.present().isEmpty()) {
-      LockSupport.parkNanos(50_000_000);
-    }
+    awaitOwnersAddresses(Set.of());
 
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.3", "nodeName: '" + owner + "'").put(api);
-    while (device.present().isEmpty()) {
-      LockSupport.parkNanos(50_000_000);
-    }
-    assertEquals(Set.of(ADDRESS), device.present());
+    awaitOwnersAddresses(Set.of(ADDRESS));
+  }
+
+  @Test
+  void a_lost_node_keeps_the_address_for_its_own_endpoint_only_while_it_reaches_no_other_node() throws Exception {
+    new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + owner + "'").put(api);
+    api.put(NODES, SampleCluster.read("""
+        {metadata: {name: '%d'}, status: {conditions: [{type: 'Ready', status: 'Unknown', reason: 'MachineLost'}]}}
+        """.formatted(owner)));
+    awaitOwnersAddresses(Set.of());
+
+    var agent = Objects.requireNonNull(agents.get(owner));
+    var others = agents.keySet().stream().filter(i -> i != owner).map(String::valueOf).collect(Collectors.toSet());
+    agent.follow(others, Set.of());
+    awaitOwnersAddresses(Set.of(ADDRESS));
+
+    agent.follow(Set.of(), others);
+    awaitOwnersAddresses(Set.of());
   }
 
   /** The owner's view never changes here, so only the other node can correct the clients. */
@@ -169,6 +181,13 @@ class SuccessionTest {
   private void filter(String rule) throws Exception {
     network.wire().tools().feed(
         "table bridge fault { chain c { type filter hook forward priority 0; " + rule + "; }; }", "nft", "-f", "-");
+  }
+
+  private void awaitOwnersAddresses(Set<String> expected) throws Exception {
+    var device = new Device(network.machine(owner).tools());
+    while (!device.present().equals(expected)) {
+      LockSupport.parkNanos(50_000_000);
+    }
   }
 
   private void awaitAnnouncer(int machine) {
