@@ -22,6 +22,7 @@ final class Standby {
   private boolean asked;
   private int misses;
   private int rivalReplies;
+  private int missesOfRival;
   private boolean active;
   private boolean ownerUnreachable;
 
@@ -67,7 +68,8 @@ final class Standby {
     replied = replied.or(() -> vouched);
     if (replied.isPresent()) {
       rivalReplies++;
-      int patience = ownCard.compareTo(replied.get()) < 0 ? 2 * REPLIES_OF_RIVAL : REPLIES_OF_RIVAL;
+      missesOfRival = 0;
+      int patience = ownCard.compareTo(replied.get()) < 0 ? 3 * REPLIES_OF_RIVAL : REPLIES_OF_RIVAL;
       if (!active || place > 1 || holder.isEmpty() || replied.equals(holder) || rivalReplies >= patience) {
         holder = replied;
         active = false;
@@ -81,7 +83,9 @@ final class Standby {
       active = false;
       misses = 1;
     } else if (asked) {
-      rivalReplies = 0;
+      if (++missesOfRival >= MISSES) { // not earlier, or both would keep the address for as long as packets are lost
+        rivalReplies = 0;
+      }
       active = active || ++misses >= MISSES * place;
     }
     asked = false;
@@ -99,9 +103,9 @@ final class Standby {
     return active;
   }
 
-  /** Whether the holder has missed a probe, and the next should follow soon. */
+  /** Whether the holder has missed a probe or a rival has replied, and the next should follow soon. */
   boolean isSuspicious() {
-    return misses > 0 && !active;
+    return active ? rivalReplies > 0 : misses > 0;
   }
 
   boolean needsSecondOpinion() {

@@ -1,7 +1,10 @@
 package dev.keelson.agent.network.balancer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,8 +25,9 @@ class StandbyTest {
       "2, o............o,       ------------A-,       the second waits twice as long",
       "2, o.......r.......,     ----------------,     and does nothing when the first stands in",
       "2, o............r,       ------------A-,       of two that stand in the second yields",
-      "1, o......bb.bbbb,       ------AAAAAAA-,       and the first only if the other insists",
-      "1, o......rrrrrrrr,      ------AAAAAAAA-,      of two firsts the one with the lower card waits longer",
+      "1, o......bb......bbbb,  ------AAAAAAAAAAAA-,  and the first only if the other insists",
+      "1, o......b.b..b.b,      ------AAAAAAAA-,      also when some of its replies are lost",
+      "1, o......rrrrrrrrrrrr,  ------AAAAAAAAAAAA-,  of two firsts the one with the lower card waits longer",
       "1, odddddddddddddddo,    -----------------,    a node that receives nothing never stands in",
       "1, odddd.o,              -------,              nor with the misses of that time",
       "1, o......d.....,        ------A-----A,        and it yields until it receives again",
@@ -47,5 +51,21 @@ class StandbyTest {
       states.append(standby.isActive() ? 'A' : '-');
     });
     assertEquals(expected, states.toString(), what);
+  }
+
+  @Test
+  void a_node_that_stands_in_probes_quickly_only_while_it_has_a_rival() {
+    var standby = new Standby();
+    standby.replied("o");
+    for (int i = 0; i <= Standby.MISSES; i++) {
+      standby.asked();
+      standby.judge(1, "q", false);
+    }
+    assertTrue(standby.isActive());
+    assertFalse(standby.isSuspicious());
+
+    standby.replied("r");
+    standby.judge(1, "q", false);
+    assertTrue(standby.isActive() && standby.isSuspicious());
   }
 }
