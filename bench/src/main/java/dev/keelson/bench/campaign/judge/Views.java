@@ -28,7 +28,8 @@ final class Views {
     var views = new HashMap<Integer, View>();
     long apiFrom = Long.MIN_VALUE;
     for (var moment : history.between(Long.MIN_VALUE, Long.MAX_VALUE)) {
-      if (moment.census().servers().size() < 2) {
+      // A server without any free space exits when the majority needs it, and has to start again.
+      if (moment.census().servers().stream().filter(server -> !moment.has(server, Kind.DISK_FULL)).count() < 2) {
         apiFrom = moment.time() + Moment.SERVER_START;
       }
       var online = moment.time() < apiFrom ? List.<Integer>of()

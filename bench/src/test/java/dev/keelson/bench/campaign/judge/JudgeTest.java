@@ -219,6 +219,14 @@ final class JudgeTest {
   }
 
   @Test
+  void a_full_server_that_the_majority_needs_gets_the_time_to_start_again() {
+    Function<Integer, Scene> failsUntil = until -> scene().fault(Kind.DISK_FULL, 3, 10, 30).serverDown(1, 20, 90)
+        .moves(SPREAD, 22, 1, 15).fails(2, "spread", 40, until);
+    assertTrue(failsUntil.apply(48).isExemptFrom(REQUESTS));
+    assertTrue(failsUntil.apply(52).breaks(REQUESTS));
+  }
+
+  @Test
   void a_udp_flow_stays_with_a_pod_whose_exit_cannot_be_reported() {
     Function<Integer, Scene> withoutApi = from -> scene().moves(SPREAD, 20, 1, 15)
         .fault(Kind.DISK_FULL, 1, from, 60).fault(Kind.DISK_FULL, 2, from, 60);
