@@ -44,7 +44,6 @@ final class NodeKeeper {
   private final Registration registration;
   private final Incumbent incumbent;
   private final LeaseWriter writer;
-  private final PodsBeforeBoot formerPods;
   private Optional<Lease> lease = Optional.empty();
   private volatile HeartbeatPace pace = HeartbeatPace.SMALL;
   /** Whether an informer has seen a change of the Node since it was last read. */
@@ -73,7 +72,6 @@ final class NodeKeeper {
     this.clock = clock;
     this.events = new NodeEvents(live);
     this.incumbent = new Incumbent(client, live, clock);
-    this.formerPods = new PodsBeforeBoot(client, live.info().name(), clock.instant());
   }
 
   /** Whether all of {@link #reportDue} has succeeded once. */
@@ -171,7 +169,6 @@ final class NodeKeeper {
         live.info().name(), taint));
     var boot = node.status().nodeInfo().bootID();
     if (!boot.isEmpty() && !boot.equals(live.ids().boot())) {
-      formerPods.markUnready(clock.instant());
       events.rebooted();
     }
     // At each start, kubelet records that it has enough resources. What has changed is recorded with the status.

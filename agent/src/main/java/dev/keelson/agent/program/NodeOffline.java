@@ -6,8 +6,10 @@ import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.offline.OfflineStart;
 import dev.keelson.agent.offline.StateFile;
+import dev.keelson.agent.pod.lifecycle.LostPods;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.pod.staticpod.MirrorPods;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.cri.CriFailure;
@@ -40,11 +42,13 @@ final class NodeOffline {
   private final String nodeName;
   private final Closer parts;
   private final OfflineStart start;
+  private final LostPods lost;
   private final CompletableFuture<Void> timeout = new CompletableFuture<>();
 
   NodeOffline(AgentSettings settings, boolean enabled, ApiClient client, SecureRandom random, Closer parts) {
     this.nodeName = settings.name();
     this.parts = parts;
+    this.lost = new LostPods(client, nodeName, ForwardClock.SYSTEM);
     // The CAs are read for each write. After their rotation, a new annotation of the Node causes one.
     var file = new StateFile(settings.data(),
         () -> settings.name() + "\n" + Certificates.pem(new ServingIdentity(settings).authorities()), random);
@@ -76,6 +80,7 @@ final class NodeOffline {
         .filter(uid -> inventory.sandbox(uid).isPresent()).collect(Collectors.toSet()), timeout);
     if (summary.isEmpty()) {
       awaitRegistered(heartbeats);
+      lost.markUnready(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty());
       return true;
     }
     LOG.info("No API server is reachable; {}", summary.get());

@@ -7,13 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.NodeInfo.Machine;
-import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
-import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -308,42 +304,6 @@ final class NodeKeeperTest {
     assertTrue(restored.isRegistered());
     assertEquals("other", api.stored().at("/nodeInfo/machineID").asText());
     assertEquals(List.of(), exits);
-  }
-
-  private void addPod(String name, String ready, Instant since) {
-    var pod = Pod.create();
-    pod.editMetadata().setNamespace("default").setName(name).setResourceVersion("7");
-    pod.editStatus().editConditions()
-        .add(PodCondition.empty().setType("Ready").setStatus(ready).setLastTransitionTime(since));
-    api.pods.add(pod.tree());
-  }
-
-  @Test
-  void only_a_reboot_marks_the_pods_from_before_it_as_not_ready(@TempDir Path data) throws IOException {
-    addPod("old", "True", START.minusSeconds(1));
-    addPod("unready", "False", START.minusSeconds(1));
-    addPod("started-offline", "True", START);
-    boot(data, "first", true, new ArrayList<>());
-    boot(data, "first", true, new ArrayList<>());
-    assertEquals(Map.of(), api.podPatches);
-
-    boot(data, "second", true, new ArrayList<>());
-    assertEquals(Set.of("old"), api.podPatches.keySet());
-    var patch = Pod.of((ObjectNode) api.podPatches.get("old"));
-    assertEquals("7", patch.metadata().resourceVersion());
-    assertTrue(Report.isOverruled(patch));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"CONFLICT, 2", "NOT_FOUND, 2", "UNKNOWN, 1"})
-  void a_node_registers_although_its_pods_cannot_be_marked(Reason reason, int attempts, @TempDir Path data)
-      throws IOException {
-    addPod("a", "True", START.minusSeconds(1));
-    addPod("b", "True", START.minusSeconds(1));
-    api.refusalOfPods = Optional.of(new Refusal(reason, "refused"));
-    boot(data, "first", true, new ArrayList<>());
-    assertTrue(boot(data, "second", true, new ArrayList<>()).isRegistered());
-    assertEquals(attempts, api.podPatches.size());
   }
 
   @Test

@@ -5,19 +5,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.sample.UnsupportedApi;
 import dev.keelson.orchestrator.client.ObjectKey;
-import dev.keelson.orchestrator.client.ObjectPage;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
-import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** An API with one node, which writes down what it is told of it. */
@@ -28,10 +24,6 @@ final class RecordingApi extends UnsupportedApi {
   Optional<ObjectNode> node = Optional.empty();
   final ObjectNode configMap = JsonNodeFactory.instance.objectNode();
   private ObjectNode lease = JsonNodeFactory.instance.objectNode();
-  final List<ObjectNode> pods = new ArrayList<>();
-  /** The last patch of each pod, by its name. */
-  final Map<String, JsonNode> podPatches = new HashMap<>();
-  Optional<Refusal> refusalOfPods = Optional.empty();
   boolean refusesStatus;
   int renewals;
   int renewalsInBatch;
@@ -52,12 +44,7 @@ final class RecordingApi extends UnsupportedApi {
 
   @Override
   public ObjectNode patch(ResourceType type, ObjectKey key, Patch patch) {
-    if (type.equals(ResourceTypes.PODS)) {
-      podPatches.put(key.name(), patch.body());
-      refusalOfPods.ifPresent(refusal -> {
-        throw refusal;
-      });
-    } else if (patch.subresource().equals("status")) {
+    if (patch.subresource().equals("status")) {
       if (refusesStatus) {
         throw new Refusal(Reason.UNKNOWN, "failed calling webhook");
       }
@@ -67,11 +54,6 @@ final class RecordingApi extends UnsupportedApi {
       node.orElseThrow().withObjectProperty("spec").setAll(spec);
     }
     return node.orElseThrow();
-  }
-
-  @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
-    return new ObjectPage(pods, "1");
   }
 
   /** The status that the API has; a test may change it as other clients do. */

@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.balancer;
 
-import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Service;

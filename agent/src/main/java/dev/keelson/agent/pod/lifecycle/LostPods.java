@@ -1,0 +1,47 @@
+package dev.keelson.agent.pod.lifecycle;
+
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.core.v1.PodCondition;
+import java.time.InstantSource;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The pods that the API still has as Ready after a reboot that was too quick for the servers to notice. Services would
+ * use their old addresses until the agent has looked at each pod, seconds after the pod network responds again.
+ */
+public record LostPods(ApiClient client, String node, InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(LostPods.class);
+
+  /** Gives no reason, as the node controller: see {@link Report#isOverruled}. A failure does not stop the start. */
+  public void markUnready(Predicate<Pod> isLost) {
+    try {
+      client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node)).stream()
+          .filter(pod -> pod.status().isTrue("Ready") && isLost.test(pod)).forEach(this::mark);
+    } catch (Refusal | Unreachable failed) {
+      LOG.warn("Failed to mark the pods from before the boot as not ready: {}", failed.getMessage());
+    }
+  }
+
+  private void mark(Pod pod) {
+    var body = Pod.empty();
+    body.editMetadata().setResourceVersion(pod.metadata().resourceVersion());
+    body.editStatus().editConditions()
+        .add(PodCondition.empty().setType("Ready").setStatus("False").setLastTransitionTime(clock.instant()));
+    try {
+      client.sendPatch(Pod.TYPE, ObjectKey.of(pod), Patch.strategic(body).status());
+    } catch (Refusal refused) {
+      if (refused.reason() != Reason.NOT_FOUND && refused.reason() != Reason.CONFLICT) {
+        throw refused;
+      }
+    }
+  }
+}
