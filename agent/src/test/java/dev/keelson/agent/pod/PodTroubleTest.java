@@ -185,6 +185,15 @@ final class PodTroubleTest {
   }
 
   @Test
+  void a_pod_is_not_ready_from_the_loss_of_its_sandbox_until_it_runs_in_another() {
+    var story = Story.single("Always").sandboxed().starts("c").resumed().receives(new Signal.SandboxLost());
+    assertEquals("False SandboxChanged The pod's sandbox has stopped.", story.condition("Ready"));
+    assertEquals("False ContainersNotReady containers with unready status: [c]",
+        story.exits("c", 255).sandboxed().condition("Ready"));
+    assertEquals("True", story.starts("c").condition("Ready"));
+  }
+
+  @Test
   void without_its_sandbox_a_pod_begins_anew() {
     var story = Story.of("{'initContainers': [{'name': 'i'}], 'containers': [{'name': 'c'}, {'name': 'd'}]}")
         .sandboxed().starts("i").exits("i", 0).starts("c").starts("d").exits("d", 1);

@@ -6,6 +6,7 @@ import dev.keelson.agent.pod.RestartAll;
 import dev.keelson.agent.pod.Signal.PodRejected;
 import dev.keelson.agent.pod.Stage.Cause.Verdict;
 import dev.keelson.agent.pod.Stage.Ended;
+import dev.keelson.agent.pod.Stage.Renewing;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
@@ -86,6 +87,10 @@ final class PodConditions {
   private void ready() {
     if (run.stage() instanceof Suspended) { // At once, so that Services drop the pod during its preStop hook.
       add("Ready", false, "NodeShutdown", "The node is shutting down.");
+      return;
+    }
+    if (run.stage() instanceof Renewing) { // Its address is gone, although its containers still count as running.
+      add("Ready", false, "SandboxChanged", "The pod's sandbox has stopped.");
       return;
     }
     if (!run.hasEnded() && run.cause().orElse(null) instanceof Verdict(var reason, var message)) {
