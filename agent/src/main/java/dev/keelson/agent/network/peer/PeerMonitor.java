@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the paths to this node's neighbours. In a large cluster it also watches some nodes that others report or that
- * are not Ready, but does not report on those: every agent receives every change of a node.
+ * Watches the paths to this node's neighbours. It also watches some nodes that others report, that are not Ready or
+ * that are booting, but does not report on those: every agent receives every change of a node.
  */
 public final class PeerMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
@@ -155,13 +155,17 @@ public final class PeerMonitor implements AutoCloseable {
         .publish(self, settings.client()) && isListening;
   }
 
-  /** A single report is no reason, because a node that is cut off names all its healthy neighbours. */
+  /**
+   * A single report is no reason, because a node that is cut off names all its healthy neighbours. A node that is
+   * booting registers before it marks its former pods as not ready.
+   */
   private Stream<Node> suspects(List<Node> all) {
     var reports = PeerReports.unreachable(all).values().stream().flatMap(Set::stream)
         .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
     Function<Node, Long> reportsOn = node -> reports.getOrDefault(node.name(), 0L);
-    return all.stream().filter(node -> reportsOn.apply(node) > 1 || !isReady(node))
-        .filter(node -> PeerReports.takesPart(node) && !node.name().equals(settings.nodeName())
+    return all.stream().filter(node -> PeerReports.isBooting(node)
+            || (PeerReports.takesPart(node) && (reportsOn.apply(node) > 1 || !isReady(node))))
+        .filter(node -> !node.name().equals(settings.nodeName())
             && neighbours.stream().noneMatch(neighbour -> neighbour.name().equals(node.name())))
         .sorted(Comparator.comparing(reportsOn).thenComparing(PeerMonitor::readinessChanged).reversed())
         .limit(SUSPECTS_MAX);

@@ -185,6 +185,26 @@ class PeerMonitorTest {
   }
 
   @Test
+  void a_node_that_registers_after_a_reboot_stays_avoided_until_its_pod_network_responds() throws Exception {
+    new SampleCluster().service("web", SERVICE).endpoints(8080, "10.244.1.2", "10.244.2.2").put(api);
+    startAgents(ProxySettings.Mode.NFTABLES);
+    monitors.getLast().close();
+    drop(POD_TRAFFIC);
+    awaitReport("m2");
+    awaitOnM1("! nft list ruleset | grep -w 10.244.2.2");
+    changes.clear();
+
+    var rebooted = Objects.requireNonNull(nodes.get("m2"));
+    rebooted.editStatus().editNodeInfo().setBootID("second");
+    api.put(NODES, rebooted.copy().tree());
+    awaitReport("");
+    assertEquals(List.of(), List.copyOf(changes));
+
+    network.wire().tools().run("nft", "flush", "ruleset");
+    awaitAnswer("pod 2 to 10.244.1.3", network.pod(1, 3), "10.96.1.1", 80);
+  }
+
+  @Test
   void routes_return_with_the_network_device() throws Exception {
     startAgents(ProxySettings.Mode.NFTABLES);
     var tools = network.machine(1).tools();

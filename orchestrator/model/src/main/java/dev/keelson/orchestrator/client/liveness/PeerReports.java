@@ -44,9 +44,16 @@ public final class PeerReports {
     return node.annotation(LISTENING).equals(mark(node)) && !NodeIps.isBehindNat(node);
   }
 
+  /** The node took part before its latest boot, and has not yet set up its pod network again. */
+  public static boolean isBooting(Node node) {
+    var listening = node.annotation(LISTENING);
+    return !listening.equals(mark(node)) && listening.startsWith(node.status().nodeInfo().kubeletVersion() + "/")
+        && !NodeIps.isBehindNat(node);
+  }
+
   /** The fields of a node that the other methods read. */
   public static List<Object> inputs(Node node) {
-    return List.of(takesPart(node), isReady(node), node.annotation(UNREACHABLE));
+    return List.of(takesPart(node), isBooting(node), isReady(node), node.annotation(UNREACHABLE));
   }
 
   /** The nodes that {@code self} probes and reports on: all others, or those that follow it in a shuffled ring. */
