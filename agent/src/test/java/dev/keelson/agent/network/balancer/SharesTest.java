@@ -39,7 +39,8 @@ final class SharesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"lost, '', true", "'', lost, true", "'', lost a, true", "a, lost, false", "'', a, false", "'', '', false"})
+  @CsvSource({"lost, '', true", "'', lost, true", "'', lost a, true", "a, lost, false", "'', a, false",
+      "'', '', false"})
   void a_service_is_stranded_if_only_lost_nodes_can_serve_it(String ready, String unready, boolean expected) {
     var slice = EndpointSlice.create();
     Map.of(true, ready, false, unready).forEach((isReady, hosts) -> Stream.of(hosts.split(" ", -1))
