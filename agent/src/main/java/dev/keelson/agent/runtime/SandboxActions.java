@@ -118,12 +118,19 @@ final class SandboxActions {
       try {
         var sandbox = sandboxes.found(object, id, attempt);
         pod.taskState.sandbox = Optional.of(sandbox);
-        signalSender.then(pod, () -> made(pod, sandbox));
+        signalSender.then(pod, () -> found(pod, sandbox));
       } catch (SandboxWork.SandboxFailure failed) {
         boolean lost = sandboxes.isLost(id);
         signalSender.after(lost ? Duration.ZERO : RETRY, () -> unfound(pod, id, lost));
       }
     });
+  }
+
+  /** The periodic check may have found it lost meanwhile, and the pod may be waiting for its next one. */
+  private void found(RuntimePod pod, Sandbox sandbox) {
+    if (pod.hasSandbox(sandbox.id())) {
+      made(pod, sandbox);
+    }
   }
 
   /** A runtime that does not answer for a moment says nothing about the pod. */

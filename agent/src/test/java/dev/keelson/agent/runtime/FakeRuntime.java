@@ -59,10 +59,12 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -74,6 +76,7 @@ final class FakeRuntime implements AutoCloseable {
   private final Map<String, PodSandbox> sandboxes = new TreeMap<>();
   private final Map<String, Container> containers = new TreeMap<>();
   private final Map<String, List<Mount>> mounts = new TreeMap<>();
+  private final Map<String, String> addresses = new HashMap<>();
   private final List<Long> graces = new ArrayList<>();
   private final Random random;
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -86,6 +89,7 @@ final class FakeRuntime implements AutoCloseable {
   private StatusResponse status = StatusResponse.getDefaultInstance();
   private boolean pluginFails;
   private boolean stopFails;
+  private CompletableFuture<Runnable> heldStatus = CompletableFuture.completedFuture(() -> { });
 
   FakeRuntime(Path socket, long seed, double failureRate) throws IOException {
     this.random = new Random(seed);
@@ -140,6 +144,18 @@ final class FakeRuntime implements AutoCloseable {
   /** The next container starts, and who asked for it does not hear of it. */
   synchronized void loseAnswerToStart() {
     startIsUnanswered = true;
+  }
+
+  /** The next status of a sandbox is read at once, and sent when the result is run. */
+  synchronized CompletableFuture<Runnable> holdSandboxStatus() {
+    heldStatus = new CompletableFuture<>();
+    return heldStatus;
+  }
+
+  private synchronized PodSandboxStatusResponse sandboxStatus(String id) {
+    return PodSandboxStatusResponse.newBuilder().setStatus(PodSandboxStatus.newBuilder()
+        .setState(found(sandboxes, id).getState())
+        .setNetwork(PodSandboxNetworkStatus.newBuilder().setIp(addresses.getOrDefault(id, "")))).build();
   }
 
   /** What runs, as POD/CONTAINER/ID. */
@@ -295,15 +311,21 @@ final class FakeRuntime implements AutoCloseable {
             .setCreatedAt(made).setState(pluginFails ? PodSandboxState.SANDBOX_NOTREADY : PodSandboxState.SANDBOX_READY)
             .putAllLabels(request.getConfig().getLabelsMap()).setRuntimeHandler(request.getRuntimeHandler()).build());
         runPlugin();
+        addresses.put(id, "10.0.0." + (1 + made));
         return RunPodSandboxResponse.newBuilder().setPodSandboxId(id).build();
       });
     }
 
     @Override
     public void podSandboxStatus(PodSandboxStatusRequest request, StreamObserver<PodSandboxStatusResponse> caller) {
-      answer(caller, () -> PodSandboxStatusResponse.newBuilder().setStatus(PodSandboxStatus.newBuilder()
-          .setState(found(sandboxes, request.getPodSandboxId()).getState())
-          .setNetwork(PodSandboxNetworkStatus.newBuilder().setIp("10.0.0.2"))).build());
+      synchronized (FakeRuntime.this) {
+        if (heldStatus.isDone()) {
+          answer(caller, () -> sandboxStatus(request.getPodSandboxId()));
+        } else {
+          var early = sandboxStatus(request.getPodSandboxId());
+          heldStatus.complete(() -> answer(caller, () -> early));
+        }
+      }
     }
 
     @Override
@@ -320,6 +342,7 @@ final class FakeRuntime implements AutoCloseable {
       answer(caller, () -> {
         runPlugin();
         var id = request.getPodSandboxId();
+        addresses.remove(id);
         sandboxes.computeIfPresent(
             id, (_, each) -> each.toBuilder().setState(PodSandboxState.SANDBOX_NOTREADY).build());
         containers.values().stream().filter(each -> each.getPodSandboxId().equals(id)).map(Container::getId).toList()
@@ -341,7 +364,9 @@ final class FakeRuntime implements AutoCloseable {
     @Override
     public void createContainer(CreateContainerRequest request, StreamObserver<CreateContainerResponse> caller) {
       answer(caller, () -> {
-        found(sandboxes, request.getPodSandboxId());
+        if (found(sandboxes, request.getPodSandboxId()).getState() != PodSandboxState.SANDBOX_READY) {
+          throw Status.UNKNOWN.withDescription("sandbox container is not running").asRuntimeException();
+        }
         if (request.getConfig().getLinux().getSecurityContext().getPrivileged()
             && !request.getSandboxConfig().getLinux().getSecurityContext().getPrivileged()) {
           throw Status.UNKNOWN.withDescription("no privileged container allowed in sandbox").asRuntimeException();

@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -771,6 +772,51 @@ final class PodNodeTest {
       }
       return pod(1).set("status", status);
     }
+  }
+
+  @Test
+  void a_sandbox_that_dies_while_it_is_adopted_is_replaced() throws Exception {
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      var pod = runWithoutAgent(cri);
+      var former = runtime.running();
+      var held = runtime.holdSandboxStatus();
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
+        var lateStatus = held.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        runtime.loseSandboxes();
+        awaitEventWith("SandboxChanged");
+        lateStatus.run();
+        assertRunsWithNewAddress(pod, former, statuses);
+      }
+    }
+  }
+
+  @Test
+  void a_sandbox_that_was_stopped_since_the_agent_started_is_not_adopted() throws Exception {
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      var pod = runWithoutAgent(cri);
+      var former = runtime.running();
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        cri.sandboxes().stop(cri.sandboxes().list().getFirst().getId());
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod(1))));
+        assertRunsWithNewAddress(pod, former, statuses);
+      }
+    }
+  }
+
+  private static void assertRunsWithNewAddress(ObjectNode pod, List<String> former, BlockingQueue<ObjectNode> statuses)
+      throws InterruptedException {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    var status = next(statuses);
+    while (!isOfAnother(status, former)) {
+      assertTrue(System.nanoTime() < end, status::toString);
+      status = next(statuses);
+    }
+    assertNotEquals(pod.at("/status/podIP").asText(), status.required("podIP").asText());
   }
 
   @Test

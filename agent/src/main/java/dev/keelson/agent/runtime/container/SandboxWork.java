@@ -14,6 +14,7 @@ import dev.keelson.agent.runtime.cri.proto.PodIP;
 import dev.keelson.agent.runtime.cri.proto.PodSandbox;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
+import dev.keelson.agent.runtime.cri.proto.PodSandboxStatus;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -169,27 +170,31 @@ public final class SandboxWork {
   /** Without an address the pod could not be reached, and nothing would report that later. */
   private Sandbox made(Pod pod, PodSandboxConfig config, String id) throws CriFailure, InterruptedException {
     try {
-      return new Sandbox(id, config, addresses(pod, id));
+      return new Sandbox(id, config, addresses(pod, podDependencies.cri().sandboxes().status(id)));
     } catch (CriFailure failed) {
       clear(id);
       throw failed;
     }
   }
 
-  /** Adopts a sandbox that an earlier agent created. */
+  /** Adopts a sandbox that an earlier agent created, unless it has stopped: it may then have no address. */
   public Sandbox found(Pod pod, String id, int attempt) throws SandboxFailure {
     try {
-      return new Sandbox(id, config(pod, attempt, podDependencies.cgroups().prepare(pod)), addresses(pod, id));
+      var status = podDependencies.cri().sandboxes().status(id);
+      if (status.getState() != PodSandboxState.SANDBOX_READY) {
+        throw new SandboxFailure("FailedCreatePodSandBox", "The pod sandbox has stopped");
+      }
+      return new Sandbox(id, config(pod, attempt, podDependencies.cgroups().prepare(pod)), addresses(pod, status));
     } catch (CriFailure | IOException failed) {
       throw new SandboxFailure("FailedCreatePodSandBox", "Failed to inspect pod sandbox: " + failed.getMessage());
     }
   }
 
-  private List<String> addresses(Pod pod, String id) throws CriFailure {
+  private List<String> addresses(Pod pod, PodSandboxStatus status) {
     if (pod.spec().hostNetwork()) {
       return settings.nodeAddresses();
     }
-    var network = podDependencies.cri().sandboxes().status(id).getNetwork();
+    var network = status.getNetwork();
     return Stream.concat(Stream.of(network.getIp()), network.getAdditionalIpsList().stream().map(PodIP::getIp))
         .filter(address -> !address.isEmpty()).toList();
   }
