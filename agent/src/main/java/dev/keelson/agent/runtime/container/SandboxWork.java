@@ -170,7 +170,8 @@ public final class SandboxWork {
   /** Without an address the pod could not be reached, and nothing would report that later. */
   private Sandbox made(Pod pod, PodSandboxConfig config, String id) throws CriFailure, InterruptedException {
     try {
-      return new Sandbox(id, config, addresses(pod, podDependencies.cri().sandboxes().status(id)));
+      return new Sandbox(id, config, pod.spec().hostNetwork() ? settings.nodeAddresses()
+          : addresses(podDependencies.cri().sandboxes().status(id)));
     } catch (CriFailure failed) {
       clear(id);
       throw failed;
@@ -184,16 +185,14 @@ public final class SandboxWork {
       if (status.getState() != PodSandboxState.SANDBOX_READY) {
         throw new SandboxFailure("FailedCreatePodSandBox", "The pod sandbox has stopped");
       }
-      return new Sandbox(id, config(pod, attempt, podDependencies.cgroups().prepare(pod)), addresses(pod, status));
+      return new Sandbox(id, config(pod, attempt, podDependencies.cgroups().prepare(pod)),
+          pod.spec().hostNetwork() ? settings.nodeAddresses() : addresses(status));
     } catch (CriFailure | IOException failed) {
       throw new SandboxFailure("FailedCreatePodSandBox", "Failed to inspect pod sandbox: " + failed.getMessage());
     }
   }
 
-  private List<String> addresses(Pod pod, PodSandboxStatus status) {
-    if (pod.spec().hostNetwork()) {
-      return settings.nodeAddresses();
-    }
+  private static List<String> addresses(PodSandboxStatus status) {
     var network = status.getNetwork();
     return Stream.concat(Stream.of(network.getIp()), network.getAdditionalIpsList().stream().map(PodIP::getIp))
         .filter(address -> !address.isEmpty()).toList();
