@@ -61,6 +61,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -671,9 +672,14 @@ final class PodNodeTest {
 
   /** The first status that has something at this place. */
   private static ObjectNode until(BlockingQueue<ObjectNode> statuses, String pointer) throws InterruptedException {
+    return until(statuses, status -> !status.at(pointer).isMissingNode());
+  }
+
+  private static ObjectNode until(BlockingQueue<ObjectNode> statuses, Predicate<ObjectNode> wanted)
+      throws InterruptedException {
     long end = System.nanoTime() + PATIENCE.toNanos();
     var status = next(statuses);
-    while (status.at(pointer).isMissingNode()) {
+    while (!wanted.test(status)) {
       assertTrue(System.nanoTime() < end, status::toString);
       status = next(statuses);
     }
@@ -810,12 +816,7 @@ final class PodNodeTest {
 
   private static void assertRunsWithNewAddress(ObjectNode pod, List<String> former, BlockingQueue<ObjectNode> statuses)
       throws InterruptedException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    var status = next(statuses);
-    while (!isOfAnother(status, former)) {
-      assertTrue(System.nanoTime() < end, status::toString);
-      status = next(statuses);
-    }
+    var status = until(statuses, each -> isOfAnother(each, former));
     assertNotEquals(pod.at("/status/podIP").asText(), status.required("podIP").asText());
   }
 
