@@ -1,11 +1,14 @@
 package dev.keelson.orchestrator.authn;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSSigner;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.RSASSASigner;
-import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.SignedJWT;
 import dev.keelson.orchestrator.pki.TokenKeys;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
@@ -17,11 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.Date;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Issues tokens for service accounts. Any thread; an RSA signature takes about 1 ms. */
@@ -112,7 +114,7 @@ public final class TokenIssuer {
     var expiration = now.plus(order.lifetime());
     boolean extended = order.lifetime().equals(Limits.PROJECTED_LIFETIME) && apiAudiences.containsAll(audiences)
         && order.bounds().stream().anyMatch(bound -> bound.kind().equals("Pod"));
-    var own = new LinkedHashMap<String, Object>();
+    var own = new TreeMap<String, Object>();
     own.put("namespace", order.account().namespace());
     for (var bound : order.bounds()) {
       own.put(bound.kind().toLowerCase(Locale.ROOT), reference(bound.name(), bound.uid()));
@@ -121,46 +123,45 @@ public final class TokenIssuer {
     if (extended) {
       own.put("warnafter", expiration.getEpochSecond());
     }
-    var claims = new JWTClaimsSet.Builder()
-        .audience(audiences)
-        .expirationTime(Date.from(extended ? now.plus(Limits.EXTENDED_LIFETIME) : expiration))
-        .issueTime(Date.from(now))
-        .issuer(issuer)
-        .jwtID(ids.get())
-        .claim(Claims.KUBERNETES, own)
-        .notBeforeTime(Date.from(now))
-        .subject(order.account().user());
-    return new Issued(sign(claims.build()), expiration);
+    return new Issued(sign(Map.of(
+        "aud", audiences,
+        "exp", (extended ? now.plus(Limits.EXTENDED_LIFETIME) : expiration).getEpochSecond(),
+        "iat", now.getEpochSecond(),
+        "iss", issuer,
+        "jti", ids.get(),
+        Claims.KUBERNETES, own,
+        "nbf", now.getEpochSecond(),
+        "sub", order.account().user())), expiration);
   }
 
   /** Issues the token of a Secret, which never expires. */
   public String issueForSecret(ServiceAccount account, String accountUid, String secretName) {
-    return sign(new JWTClaimsSet.Builder()
-        .issuer(SecretTokens.ISSUER)
-        .claim(SecretTokens.NAMESPACE, account.namespace())
-        .claim(SecretTokens.SECRET_NAME, secretName)
-        .claim(SecretTokens.ACCOUNT_NAME, account.name())
-        .claim(SecretTokens.ACCOUNT_UID, accountUid)
-        .subject(account.user())
-        .build());
+    return sign(Map.of(
+        "iss", SecretTokens.ISSUER,
+        SecretTokens.NAMESPACE, account.namespace(),
+        SecretTokens.SECRET_NAME, secretName,
+        SecretTokens.ACCOUNT_NAME, account.name(),
+        SecretTokens.ACCOUNT_UID, accountUid,
+        "sub", account.user()));
   }
 
   private static Map<String, String> reference(String name, String uid) {
-    var reference = new LinkedHashMap<String, String>();
-    reference.put("name", name);
-    reference.put("uid", uid);
-    return reference;
+    return new TreeMap<>(Map.of("name", name, "uid", uid));
   }
 
-  private String sign(JWTClaimsSet claims) {
+  private String sign(Map<String, Object> claims) {
     var now = keys.get();
     var key = SigningKey.of(now.verifying().getFirst());
-    var token = new SignedJWT(new JWSHeader.Builder(key.algorithm()).keyID(key.id()).build(), claims);
+    var signed = encode(Map.of("alg", key.algorithm().getName(), "kid", key.id())) + "." + encode(claims);
     try {
-      token.sign(signer(now.signing()));
+      return signed + "." + signer(now.signing()).sign(new JWSHeader(key.algorithm()), signed.getBytes(US_ASCII));
     } catch (JOSEException broken) {
       throw new IllegalStateException("failed to sign a token: " + broken.getMessage(), broken);
     }
-    return token.serialize();
+  }
+
+  /** As Kubernetes, with sorted names. Nimbus would write a single audience as a string, which Vault refuses. */
+  private static Base64URL encode(Map<String, Object> members) {
+    return Base64URL.encode(JSONObjectUtils.toJSONString(new TreeMap<>(members)));
   }
 }

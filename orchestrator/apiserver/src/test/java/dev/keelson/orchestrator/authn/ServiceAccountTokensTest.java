@@ -164,6 +164,21 @@ class ServiceAccountTokensTest {
   }
 
   @Test
+  void a_single_audience_is_written_as_a_list() throws Exception {
+    var payload = SignedJWT.parse(issuer("RSA").issue(order(Duration.ofHours(1))).token()).getPayload().toString();
+    assertTrue(payload.startsWith("{\"aud\":[\"" + ISSUER + "\"],\"exp\":"), payload);
+  }
+
+  @Test
+  void a_token_of_an_earlier_release_with_its_audience_as_a_string_is_valid() throws Exception {
+    var claims = SignedJWT.parse(issuer("RSA").issue(order(Duration.ofHours(1))).token()).getJWTClaimsSet();
+    var token = new SignedJWT(new JWSHeader(JWSAlgorithm.RS256), claims);
+    token.sign(new RSASSASigner(RSA.getPrivate()));
+    assertTrue(token.getPayload().toString().contains("\"aud\":\"" + ISSUER + "\""));
+    assertTrue(check(token.serialize()).isPresent());
+  }
+
+  @Test
   void a_token_without_an_end_is_refused() throws Exception {
     var claims = new JWTClaimsSet.Builder(
         SignedJWT.parse(issuer("RSA").issue(order(Duration.ofHours(1))).token()).getJWTClaimsSet())
