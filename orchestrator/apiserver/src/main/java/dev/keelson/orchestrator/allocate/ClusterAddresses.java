@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.allocate;
 
+import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.object.ServiceCidrs;
 import dev.keelson.orchestrator.types.core.v1.IPFamily;
 import dev.keelson.orchestrator.types.networking.v1.IPAddress;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -141,18 +141,11 @@ final class ClusterAddresses {
 
   private IPAddress record(String address, ServiceName service) {
     var record = IPAddress.empty().setKind(IPAddress.TYPE.kind()).setApiVersion(IPAddress.TYPE.apiVersion());
-    var labels = record.editMetadata().setName(address).setUid(uid()).setCreationTimestamp(clock.instant())
+    var labels = record.editMetadata().setName(address).setUid(Uuids.random(random)).setCreationTimestamp(clock.instant())
         .editLabels();
     labels.put("ipaddress.kubernetes.io/ip-family", IpSyntax.isV6(address) ? "IPv6" : "IPv4");
     labels.put(ServiceCidrs.MANAGED_BY, ServiceCidrs.ALLOCATOR);
     record.editSpec().editParentRef().setResource("services").setNamespace(service.namespace()).setName(service.name());
     return record;
-  }
-
-  /** Version 4 of RFC 9562. */
-  private String uid() {
-    long high = (random.nextLong() & ~0xF000L) | 0x4000L;
-    long low = (random.nextLong() >>> 2) | Long.MIN_VALUE;
-    return new UUID(high, low).toString();
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.encryption;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.kms.Envelope;
@@ -16,7 +17,6 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -210,7 +210,7 @@ final class KmsProvider implements Provider, AutoCloseable {
   }
 
   private String uid() {
-    return new UUID(random.nextLong(), random.nextLong()).toString();
+    return Uuids.random(random);
   }
 
   private static byte[] derive(byte[] seed, byte[] info) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.BootstrapTokens;
@@ -46,7 +47,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -184,7 +184,7 @@ final class AccessWiring implements AutoCloseable {
 
   TokenIssuer issuer(RandomGenerator random) {
     return new TokenIssuer(settings.issuer(), audiences(), () -> keys.get().tokens(), clock,
-        () -> new UUID(random.nextLong(), random.nextLong()).toString());
+        () -> Uuids.random(random));
   }
 
   List<Family> families() {

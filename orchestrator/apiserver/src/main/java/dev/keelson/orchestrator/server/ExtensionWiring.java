@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.match.PatchedObjects;
 import dev.keelson.orchestrator.admission.plugin.Extensions;
@@ -27,7 +28,6 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -46,7 +46,7 @@ final class ExtensionWiring {
   private final Lookup lookup;
 
   ExtensionWiring(Lookup lookup, Authorizer authorizer, RandomGenerator random, InstantSource clock) {
-    Supplier<String> ids = () -> new UUID(random.nextLong(), random.nextLong()).toString();
+    Supplier<String> ids = () -> Uuids.random(random);
     this.mutating = new Webhooks(lookup, authorizer, ids, clock);
     this.validating = new Webhooks(lookup, authorizer, ids, clock);
     this.lookup = lookup;

@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.verb;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Times;
 import java.time.InstantSource;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /** Sets the name, uid and creation time of a new object (apiserver's FillObjectMetaSystemFields). */
@@ -47,7 +47,7 @@ public final class SystemFields {
 
   /** What every object has: an identity and a creation time. */
   public void identify(ObjectNode object) {
-    ApiObject.of(object).editMetadata().setUid(uid()).setCreationTimestamp(clock.instant());
+    ApiObject.of(object).editMetadata().setUid(Uuids.random(random)).setCreationTimestamp(clock.instant());
   }
 
   String now() {
@@ -61,12 +61,5 @@ public final class SystemFields {
       name.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
     }
     return name.toString();
-  }
-
-  /** A random UUID: version 4, variant 2 (RFC 9562, 5.4). */
-  private String uid() {
-    long high = (random.nextLong() & 0xffffffffffff0fffL) | 0x4000L;
-    long low = (random.nextLong() & 0x3fffffffffffffffL) | 0x8000000000000000L;
-    return new UUID(high, low).toString();
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.audit.trail;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.audit.policy.AuditPolicy;
 import dev.keelson.orchestrator.audit.sink.AuditMetrics;
 import dev.keelson.orchestrator.audit.sink.Sink;
@@ -12,7 +13,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -70,7 +70,7 @@ public final class Auditor implements AutoCloseable {
 
   private void run(HttpCall http, Consumer<String> request, boolean onlyIfAnswered) {
     var id = http.header("audit-id").filter(given -> CLIENTS_ID.matcher(given).matches())
-        .orElseGet(() -> new UUID(random.nextLong(), random.nextLong()).toString());
+        .orElseGet(() -> Uuids.random(random));
     if (policy.isEmpty()) {
       request.accept(id);
       return;
