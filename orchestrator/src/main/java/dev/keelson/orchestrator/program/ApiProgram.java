@@ -135,7 +135,7 @@ final class ApiProgram {
       var file = flags.adminKubeconfig(certDir);
       var server = "https://" + host() + ":" + flags.securePort;
       var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
-      directory.ensureKubeconfig(file, server, keys, admin);
+      directory.ensurePersonalKubeconfig(file, server, keys, admin);
       LOG.atInfo().addKeyValue("kubeconfig", file.toAbsolutePath()).log("Kubeconfig for the administrator is ready");
       // For those who run these programs by themselves.
       for (var program : List.of("controller-manager", "scheduler")) {

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.pki;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -79,7 +80,10 @@ public final class Issuer {
 
   /** A new key with a certificate for it. */
   public Identity identity(Identity authority, CertificateForm form) {
-    var keys = Keys.elliptic();
+    return identity(authority, form, Keys.elliptic());
+  }
+
+  Identity identity(Identity authority, CertificateForm form, KeyPair keys) {
     return new Identity(keys.getPrivate(), authority.chainOf(sign(authority, form, keys.getPublic())));
   }
 

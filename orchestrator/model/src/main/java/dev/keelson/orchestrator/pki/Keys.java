@@ -16,12 +16,14 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 
 /** Generates, encodes and decodes keys. */
 public final class Keys {
@@ -64,12 +66,15 @@ public final class Keys {
     return Pem.block(Pem.PRIVATE_KEY, key.getEncoded());
   }
 
-  /** For a client's own file: some clients take every key in PKCS #8 for one of RSA. */
+  /** For a client's own file. Clients take the algorithm from the label, which PKCS #8 lacks. */
   static String clientPem(Identity identity) {
-    return identity.key() instanceof ECPrivateKey key
-        && identity.certificate().getPublicKey() instanceof ECPublicKey half
-        ? Pem.block(Pem.EC_PRIVATE_KEY, Sec1.of(key, half))
-        : pem(identity.key());
+    return switch (identity.key()) {
+      case ECPrivateKey key when identity.certificate().getPublicKey() instanceof ECPublicKey half ->
+          Pem.block(Pem.EC_PRIVATE_KEY, Sec1.of(key, half));
+      case RSAPrivateKey key ->
+          Pem.block(Pem.RSA_PRIVATE_KEY, PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKey().getOctets());
+      default -> pem(identity.key());
+    };
   }
 
   static String pem(PublicKey key) {
@@ -92,7 +97,7 @@ public final class Keys {
       if (block.type().equals(Pem.PRIVATE_KEY)) {
         return privateKey(block.der(), source);
       }
-      if (block.type().equals(Pem.EC_PRIVATE_KEY) || block.type().equals("RSA PRIVATE KEY")) {
+      if (block.type().equals(Pem.EC_PRIVATE_KEY) || block.type().equals(Pem.RSA_PRIVATE_KEY)) {
         return privateKey(OldKeys.pkcs8(block, source), source);
       }
     }
@@ -111,7 +116,7 @@ public final class Keys {
     for (var block : Pem.blocks(text)) {
       switch (block.type()) {
         case Pem.PUBLIC_KEY -> keys.add(publicKey(block.der(), source));
-        case "RSA PUBLIC KEY", "RSA PRIVATE KEY", Pem.EC_PRIVATE_KEY, Pem.PRIVATE_KEY ->
+        case "RSA PUBLIC KEY", Pem.RSA_PRIVATE_KEY, Pem.EC_PRIVATE_KEY, Pem.PRIVATE_KEY ->
             keys.add(publicKey(OldKeys.subjectPublicKeyInfo(block, source), source));
         default -> { } // parameters of curves stand in such files as well
       }

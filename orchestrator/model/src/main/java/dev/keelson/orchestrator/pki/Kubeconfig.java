@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.pki;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.base.TextFile;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes a kubeconfig file. The names in it are kubeadm's.
+ * Writes a kubeconfig file. The names in it, and their order, are kubeadm's.
  *
  * @param server URL
  * @param authorities by which to know the server
@@ -58,6 +59,7 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
         .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
         .disable(YAMLGenerator.Feature.SPLIT_LINES)
         .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+        .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
         .build();
   }
 

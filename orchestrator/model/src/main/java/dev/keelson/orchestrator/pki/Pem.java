@@ -10,6 +10,7 @@ final class Pem {
   static final String CERTIFICATE = "CERTIFICATE";
   static final String PRIVATE_KEY = "PRIVATE KEY";
   static final String EC_PRIVATE_KEY = "EC PRIVATE KEY";
+  static final String RSA_PRIVATE_KEY = "RSA PRIVATE KEY";
   static final String PUBLIC_KEY = "PUBLIC KEY";
 
   private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");

@@ -7,11 +7,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -150,13 +153,28 @@ public final class PkiDirectory {
 
   /** Creates a kubeconfig file for a user if it is missing, does not match or is about to expire. */
   public void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user) throws IOException {
+    ensureKubeconfig(file, server, keys, user, Keys::elliptic);
+  }
+
+  /** Likewise for a person. The key is RSA, as with kubeadm, because some clients, such as Spark 3, read no other. */
+  public void ensurePersonalKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user)
+      throws IOException {
+    ensureKubeconfig(file, server, keys, user, () -> Keys.rsa(PkiLimits.PERSONAL_KEY_BITS));
+  }
+
+  private void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user,
+      Supplier<KeyPair> newKeys) throws IOException {
     var signer = keys.signer().orElseThrow(
         () -> new IOException("cannot create " + file + ": the key of the cluster's CA is not in " + directory));
+    Predicate<Kubeconfig> isCurrent =
+        there -> there.isFor(server, keys.rootAuthorities(), user) && isSound(there.identity(), signer.certificate());
+    if (readKubeconfig(file).filter(isCurrent).isPresent()) {
+      return;
+    }
+    // Before the lock, because an RSA key takes up to a second, and the servers of a local cluster each need one.
+    var identity = issuer.identity(signer, user, newKeys.get());
     try (var _ = SharedKeyFiles.lock(directory)) {
-      var there = readKubeconfig(file);
-      if (there.isEmpty() || !there.get().isFor(server, keys.rootAuthorities(), user)
-          || !isSound(there.get().identity(), signer.certificate())) {
-        var identity = issuer.identity(signer, user);
+      if (readKubeconfig(file).filter(isCurrent).isEmpty()) {
         AtomicFile.writeSecret(file,
             new Kubeconfig(server, keys.rootAuthorities(), user.commonName(), identity).yaml());
       }

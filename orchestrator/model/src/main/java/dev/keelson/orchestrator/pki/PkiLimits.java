@@ -26,6 +26,9 @@ public final class PkiLimits {
   /** What every OIDC relying party can verify; ES256 tokens some still refuse. */
   static final int TOKEN_KEY_BITS = 2_048;
 
+  /** As kubeadm's. */
+  static final int PERSONAL_KEY_BITS = 2_048;
+
   /** Three servers that start at once make some ten keys in less than a second each. */
   static final Duration LOCK_WAIT_MAX = Duration.ofSeconds(30);
 

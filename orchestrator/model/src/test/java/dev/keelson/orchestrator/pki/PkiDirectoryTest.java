@@ -241,6 +241,19 @@ class PkiDirectoryTest {
   }
 
   @Test
+  void the_key_of_a_personal_kubeconfig_is_rsa_as_kubeadm_writes_it() throws Exception {
+    var file = directory.resolve("admin.conf");
+    at(START).ensurePersonalKubeconfig(file, "https://127.0.0.1:6443", at(START).ensure(KeyFlags.NONE, NAMES), ADMIN);
+    var data = Pattern.compile("client-key-data: (\\S+)").matcher(Files.readString(file));
+    assertTrue(data.find());
+    var key = new String(Base64.getDecoder().decode(data.group(1)), StandardCharsets.US_ASCII);
+    Files.writeString(directory.resolve("admin.key"), key);
+    assertEquals(key, openssl("rsa", "-in", "admin.key", "-traditional").replaceFirst("(?s).*?(?=-----BEGIN)", ""));
+    var identity = Kubeconfig.read(file).orElseThrow().identity();
+    assertTrue(Keys.belongTogether(identity.key(), identity.certificate().getPublicKey()));
+  }
+
+  @Test
   void files_that_the_operator_brings_are_used_as_they_are() throws Exception {
     openssl("req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj", "/CN=their",
         "-keyout", "their.key", "-out", "their.crt", "-days", "30");
