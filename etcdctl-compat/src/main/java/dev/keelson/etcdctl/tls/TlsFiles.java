@@ -4,6 +4,7 @@ import dev.keelson.base.PemText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -80,9 +81,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
   /** Agrees on TLS over a connected socket, and on one of {@code protocols} where any are named (ALPN). */
   public Socket over(Socket plain, String host, int port, String... protocols) throws IOException {
     try {
-      var context = SSLContext.getInstance("TLS");
-      context.init(keys(), trust(), null);
-      var socket = (SSLSocket) context.getSocketFactory().createSocket(
+      var socket = (SSLSocket) context().getSocketFactory().createSocket(
           plain, serverName.isEmpty() ? host : serverName, port, true);
       var parameters = socket.getSSLParameters();
       parameters.setApplicationProtocols(protocols);
@@ -95,6 +94,23 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
     } catch (GeneralSecurityException refused) {
       throw new IOException("tls: " + refused.getMessage(), refused);
     }
+  }
+
+  /** Loads most of Java's TLS, which takes long enough to use up a short timeout. */
+  public void preload() {
+    try {
+      var engine = context().createSSLEngine();
+      engine.setUseClientMode(true);
+      var _ = engine.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
+    } catch (GeneralSecurityException | IOException _) {
+      // The connection fails likewise, and reports it.
+    }
+  }
+
+  private SSLContext context() throws GeneralSecurityException, IOException {
+    var context = SSLContext.getInstance("TLS");
+    context.init(keys(), trust(), null);
+    return context;
   }
 
   private KeyManager @Nullable [] keys() throws GeneralSecurityException, IOException {

@@ -66,6 +66,11 @@ public final class Cluster {
     pinned = Math.max(0, texts().indexOf(before));
   }
 
+  /** Whether any endpoint has TLS. */
+  public boolean isSecure() {
+    return endpoints.stream().anyMatch(Endpoint::isSecure);
+  }
+
   public List<String> texts() {
     return endpoints.stream().map(Endpoint::text).toList();
   }

@@ -94,12 +94,16 @@ public final class Session {
   }
 
   HttpCaller caller() {
+    return new HttpCaller(tlsFiles());
+  }
+
+  private TlsFiles tlsFiles() {
     var files = new TlsFiles(global.text("ca-file"), global.text("cert-file"), global.text("key-file"), false,
         global.believesRecords() ? "" : global.text("discovery-srv"));
     files.complaint().ifPresent(complaint -> {
       throw Failures.plain(complaint);
     });
-    return new HttpCaller(files);
+    return files;
   }
 
   RequestTimeouts timeout() {
@@ -108,9 +112,13 @@ public final class Session {
   }
 
   private Cluster cluster() throws IOException, InterruptedException {
-    var cluster = new Cluster(caller(), random, login(), curl -> debug("cURL Command: " + curl));
+    var tls = tlsFiles();
+    var cluster = new Cluster(new HttpCaller(tls), random, login(), curl -> debug("cURL Command: " + curl));
     try {
       cluster.use(endpoints());
+      if (cluster.isSecure()) {
+        tls.preload();
+      }
       return cluster;
     } catch (ClientException malformed) {
       throw Failures.plain(malformed.text());

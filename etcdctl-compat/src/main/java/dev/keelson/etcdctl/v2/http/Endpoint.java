@@ -19,7 +19,7 @@ public record Endpoint(String text, String scheme, String authority, String path
     }
   }
 
-  boolean isSecure() {
+  public boolean isSecure() {
     return scheme.equals("https") || scheme.equals("unixs");
   }
 

@@ -54,7 +54,9 @@ public final class HttpCaller {
     }
     var head = timeout.whole().atMost(timeout.head());
     try (var socket = reach(endpoint, timeout, head)) {
-      return exchange(socket, endpoint, request, timeout, head);
+      // Most of a first handshake is this program loading classes, for which the server must not be blamed.
+      var left = endpoint.isSecure() ? timeout.whole().atMost(timeout.head()) : head;
+      return exchange(socket, endpoint, request, timeout, left);
     } catch (SocketTimeoutException late) {
       throw outOfTime(endpoint, timeout);
     } catch (SSLException refused) {
