@@ -3,7 +3,9 @@ package dev.keelson.api.etcd;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -48,6 +50,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -248,6 +251,24 @@ class GrpcProxyTest {
 
     assertEquals(List.of("127.0.0.1:7"), ClusterGrpc.newBlockingStub(channel)
         .memberList(MemberListRequest.getDefaultInstance()).getMembers(0).getClientURLsList());
+  }
+
+  @Test
+  void with_auto_sync_it_moves_to_the_client_urls_of_the_members(@TempDir Path home) throws Exception {
+    // The member advertises the URL of another, so the cluster of a response shows which endpoint was used.
+    try (var first = JsonMember.start(home, "--advertise-client-urls=" + member.url(), "--initial-cluster-token=first");
+        var syncing = GrpcProxy.start(List.of("start", "--listen-addr=127.0.0.1:0", "--endpoints=" + first.url(),
+            "--endpoints-auto-sync-interval=1s"))) {
+      var client = KVGrpc.newBlockingStub(connect(syncing.address()));
+      long wanted = direct.range(key("any").build()).getHeader().getClusterId();
+      assertNotEquals(wanted, first.running().members().clusterId());
+
+      assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+        while (client.range(key("any").build()).getHeader().getClusterId() != wanted) {
+          Thread.onSpinWait();
+        }
+      });
+    }
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.keelson.api.etcd.client;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import dev.keelson.api.etcd.config.RemoteSettings;
 import dev.keelson.api.etcd.tls.ClientTls;
 import dev.keelson.base.Causes;
@@ -15,8 +17,13 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,33 +35,68 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   /** gRPC's own backoff grows to two minutes, for which a member that has returned would stay unused. */
   private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
-  private final List<ManagedChannel> channels;
+  private final RemoteSettings remote;
+  private final ClientTls tls;
+  private final int receiveBytesMax;
   private final SystemTime time = SystemTime.CLOCK;
   private final AtomicInteger turn = new AtomicInteger();
   private final AtomicLong reconnectedNanos = new AtomicLong(time.monotonicNanos());
+  private volatile Map<URI, ManagedChannel> byEndpoint = Map.of();
+  /** The values of {@link #byEndpoint}. */
+  private volatile List<ManagedChannel> channels = List.of();
+  private boolean closed;
 
-  private MemberChannels(List<ManagedChannel> channels) {
-    this.channels = channels;
+  private MemberChannels(RemoteSettings remote, ClientTls tls, int receiveBytesMax) {
+    this.remote = remote;
+    this.tls = tls;
+    this.receiveBytesMax = receiveBytesMax;
   }
 
   /** Callbacks of calls run on gRPC's event loops, and must not block. Fails if a TLS file cannot be used. */
   public static MemberChannels open(RemoteSettings remote, int receiveBytesMax) throws IOException {
-    var tls = new ClientTls(remote.security());
-    return new MemberChannels(remote.endpoints().stream().map(url -> {
-      var credentials = url.getScheme().equals("https") ? tls.credentials() : InsecureChannelCredentials.create();
-      var builder = Grpc.newChannelBuilder("dns:///" + url.getAuthority().replace("[", "%5B").replace("]", "%5D"),
-          credentials).directExecutor().disableRetry().disableServiceConfigLookUp()
-          .maxInboundMessageSize(receiveBytesMax);
-      if (!remote.security().serverName().isEmpty()) {
-        builder.overrideAuthority(remote.security().serverName());
-      }
-      if (remote.keepAliveTime().isPositive()) {
-        builder.keepAliveTime(remote.keepAliveTime().toNanos(), TimeUnit.NANOSECONDS)
-            .keepAliveTimeout(remote.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS)
-            .keepAliveWithoutCalls(remote.keepAliveWithoutCalls());
-      }
-      return builder.build();
-    }).toList());
+    var opened = new MemberChannels(remote, new ClientTls(remote.security()), receiveBytesMax);
+    opened.use(remote.endpoints());
+    return opened;
+  }
+
+  public List<URI> endpoints() {
+    return List.copyOf(byEndpoint.keySet());
+  }
+
+  /** Whether all endpoints that it was opened with have TLS. */
+  public boolean isAlwaysSecure() {
+    return remote.endpoints().stream().allMatch(url -> url.getScheme().equals("https"));
+  }
+
+  /** Sends new calls to these endpoints, of which there must be one. Open calls to others go on. */
+  public synchronized void use(List<URI> endpoints) {
+    if (closed) {
+      return;
+    }
+    var former = new HashMap<>(byEndpoint);
+    var next = new LinkedHashMap<URI, ManagedChannel>();
+    for (var url : new LinkedHashSet<>(endpoints)) {
+      next.put(url, requireNonNullElseGet(former.remove(url), () -> connect(url)));
+    }
+    byEndpoint = next;
+    channels = List.copyOf(next.values());
+    former.values().forEach(ManagedChannel::shutdown);
+  }
+
+  private ManagedChannel connect(URI url) {
+    var credentials = url.getScheme().equals("https") ? tls.credentials() : InsecureChannelCredentials.create();
+    var builder = Grpc.newChannelBuilder("dns:///" + url.getAuthority().replace("[", "%5B").replace("]", "%5D"),
+        credentials).directExecutor().disableRetry().disableServiceConfigLookUp()
+        .maxInboundMessageSize(receiveBytesMax);
+    if (!remote.security().serverName().isEmpty()) {
+      builder.overrideAuthority(remote.security().serverName());
+    }
+    if (remote.keepAliveTime().isPositive()) {
+      builder.keepAliveTime(remote.keepAliveTime().toNanos(), TimeUnit.NANOSECONDS)
+          .keepAliveTimeout(remote.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS)
+          .keepAliveWithoutCalls(remote.keepAliveWithoutCalls());
+    }
+    return builder.build();
   }
 
   /** Blocks until an endpoint is connected or the time is over. The next call reports a failure. */
@@ -62,13 +104,14 @@ public final class MemberChannels extends Channel implements AutoCloseable {
     long deadline = time.monotonicNanos() + timeout.toNanos();
     reconnect();
     while (true) {
-      var states = channels.stream().map(channel -> channel.getState(true)).toList();
+      var all = channels;
+      var states = all.stream().map(channel -> channel.getState(true)).toList();
       if (states.contains(ConnectivityState.READY)) {
         return;
       }
       var changed = new CountDownLatch(1);
       for (int i = 0; i < states.size(); i++) {
-        channels.get(i).notifyWhenStateChanged(states.get(i), changed::countDown);
+        all.get(i).notifyWhenStateChanged(states.get(i), changed::countDown);
       }
       try {
         if (!changed.await(deadline - time.monotonicNanos(), TimeUnit.NANOSECONDS)) {
@@ -83,18 +126,19 @@ public final class MemberChannels extends Channel implements AutoCloseable {
 
   @Override
   public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-    var connected = channels.stream().filter(channel -> channel.getState(true) == ConnectivityState.READY).toList();
-    if (connected.size() < channels.size()) {
+    var all = channels;
+    var connected = all.stream().filter(channel -> channel.getState(true) == ConnectivityState.READY).toList();
+    if (connected.size() < all.size()) {
       reconnect();
     }
-    var usable = connected.isEmpty() ? notFailed() : connected;
+    var usable = connected.isEmpty() ? notFailed(all) : connected;
     return usable.get(Math.floorMod(turn.getAndIncrement(), usable.size())).newCall(method, options);
   }
 
-  private List<ManagedChannel> notFailed() {
-    var connecting = channels.stream()
+  private static List<ManagedChannel> notFailed(List<ManagedChannel> all) {
+    var connecting = all.stream()
         .filter(channel -> channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE).toList();
-    return connecting.isEmpty() ? channels : connecting;
+    return connecting.isEmpty() ? all : connecting;
   }
 
   private void reconnect() {
@@ -117,7 +161,8 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    closed = true;
     channels.forEach(ManagedChannel::shutdownNow);
   }
 }

@@ -50,7 +50,8 @@ public record RemoteSettings(
     return urls;
   }
 
-  private static Optional<URI> url(String text) {
+  /** Empty unless it is {@code http://HOST:PORT} or {@code https://HOST:PORT}. */
+  public static Optional<URI> url(String text) {
     try {
       return Optional.of(new URI(text)).filter(url -> text.matches("https?://[^/?#@]+/?")
           && url.getHost() != null && url.getPort() > 0 && url.getPort() <= Character.MAX_VALUE);

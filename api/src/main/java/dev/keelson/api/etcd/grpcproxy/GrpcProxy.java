@@ -115,19 +115,23 @@ public final class GrpcProxy implements AutoCloseable {
             + " RangeStream, or spread clients over more proxies"));
     Channel members = ClientInterceptors.intercept(flags.namespace.isEmpty() ? limited
         : ClientInterceptors.intercept(limited, new KeyPrefix(ByteString.copyFromUtf8(flags.namespace))), cache);
-    var watches = new SharedWatches(members, parts.add(ThreadLoop.start("watch", time, fault::complete)), watchers);
+    var loop = parts.add(ThreadLoop.start("watch", time, fault::complete));
+    var watches = new SharedWatches(members, loop, watchers);
     var registry = new ProxyRegistry(members, flags.resolverPrefix, flags.advertiseClientUrl, flags.resolverTtl);
     var services = services(members, cache, watches, registry);
     var calls = new GrpcMetrics(services, false);
     var metrics = new Registry(Stream.of(calls.families(), cache.families(), watches.families(),
         new ProcessMetrics().families()).<Family>flatMap(List::stream).toList());
     var threads = parts.add(new Readers("page", PAGE_THREADS, PAGES_WAITING_MAX));
-    var pages = new ProxyPages(members, remote.endpoints(), clientTls.context(), metrics, threads);
+    var pages = new ProxyPages(members, channels::endpoints, clientTls.context(), metrics, threads);
     channels.awaitConnection(CONNECT_WAIT);
     addresses.addAll(
         parts.add(HttpServer.open(listenAddresses(), services, pages, limits(), calls, threads)).addresses());
     if (!flags.metricsAddr.isEmpty()) {
       parts.add(HttpServer.open(List.of(metricsAddress()), List.of(), pages, limits(), CallMetrics.NONE, threads));
+    }
+    if (flags.endpointsAutoSyncInterval.isPositive()) {
+      new EndpointSync(channels, flags.endpointsAutoSyncInterval, loop).start();
     }
     if (!flags.resolverPrefix.isEmpty()) {
       Thread registering = Thread.ofPlatform().daemon().name("register").start(registry::keepRegistered);

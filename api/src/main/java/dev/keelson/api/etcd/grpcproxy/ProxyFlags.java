@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 final class ProxyFlags {
   /** etcd's other flags, each with the reason why it is refused unless it is off. */
   private static final Map<String, String> UNSUPPORTED = Map.of(
-      "--endpoints-auto-sync-interval", "list all members in --endpoints, or use host names",
       "--experimental-serializable-ordering", "use linearizable reads, or one endpoint",
       "--experimental-leasing-prefix", "linearizable reads always go to a member",
       "--experimental-enable-grpc-logging", "calls are counted at /proxy/metrics",
@@ -37,6 +36,10 @@ final class ProxyFlags {
   @Option(names = "--endpoints", split = ",", defaultValue = "127.0.0.1:2379", paramLabel = "<list>",
       description = "Comma-separated client URLs or addresses of the members. Default: ${DEFAULT-VALUE}")
   List<String> endpoints = List.of();
+  @Option(names = "--endpoints-auto-sync-interval", defaultValue = "0s", paramLabel = "<duration>",
+      description = "Interval at which the members' client URLs replace the endpoints; 0 keeps them."
+          + " Default: ${DEFAULT-VALUE}")
+  Duration endpointsAutoSyncInterval = Duration.ZERO;
   @Option(names = "--discovery-srv", paramLabel = "<text>",
       description = "DNS domain whose SRV records list the members; overrides --endpoints.")
   String discoverySrv = "";
@@ -170,6 +173,7 @@ final class ProxyFlags {
     require(maxSendBytes > 0 && maxRecvBytes >= 0, "--max-send-bytes and --max-recv-bytes must be positive");
     require(maxConcurrentStreams > 0 && maxConcurrentStreams <= HttpServerLimits.DEFAULT.concurrentStreamsMax(),
         "--max-concurrent-streams must be from 1 to " + HttpServerLimits.DEFAULT.concurrentStreamsMax());
+    require(!endpointsAutoSyncInterval.isNegative(), "--endpoints-auto-sync-interval must not be negative");
     require(dialKeepaliveTimeout.isPositive(), "--dial-keepalive-timeout must be positive");
     require(listenerTls().isGiven() || (trustedCaFile + clientCrlFile + listenCipherSuites).isEmpty(),
         "--trusted-ca-file, --client-crl-file and --listen-cipher-suites need --cert-file or --auto-tls");

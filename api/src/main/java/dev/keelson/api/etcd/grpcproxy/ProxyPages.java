@@ -24,13 +24,15 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
  * The proxy's HTTP pages. As in etcd, {@code /metrics} is that of a member, and the proxy's own metrics are at {@code
  * /proxy/metrics}.
  */
-record ProxyPages(Channel members, List<URI> endpoints, SSLContext tls, Registry registry, Executor blocking)
+record ProxyPages(
+    Channel members, Supplier<List<URI>> endpoints, SSLContext tls, Registry registry, Executor blocking)
     implements HttpHandler {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(5);
@@ -75,7 +77,7 @@ record ProxyPages(Channel members, List<URI> endpoints, SSLContext tls, Registry
   /** Of the first endpoint that responds, so that successive scrapes see the same counters. */
   private void memberMetrics(HttpCall call) {
     var failures = new StringJoiner("; ");
-    for (URI endpoint : endpoints) {
+    for (URI endpoint : endpoints.get()) {
       try {
         call.respond(200, Registry.CONTENT_TYPE, fetch(endpoint.resolve("/metrics")));
         return;

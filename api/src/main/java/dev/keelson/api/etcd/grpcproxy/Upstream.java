@@ -40,8 +40,13 @@ final class Upstream {
 
   /** A unary call, with the deadline and the cancellation of the current gRPC context. */
   static <Q, A> CompletableFuture<A> call(Channel members, MethodDescriptor<Q, A> method, Metadata headers, Q request) {
+    return call(members, method, headers, request, CallOptions.DEFAULT);
+  }
+
+  static <Q, A> CompletableFuture<A> call(
+      Channel members, MethodDescriptor<Q, A> method, Metadata headers, Q request, CallOptions options) {
     var response = new CompletableFuture<A>();
-    var call = members.newCall(method, CallOptions.DEFAULT);
+    var call = members.newCall(method, options);
     call.start(new ClientCall.Listener<>() {
       private @Nullable A message;
 
