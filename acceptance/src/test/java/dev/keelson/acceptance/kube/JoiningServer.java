@@ -118,6 +118,12 @@ final class JoiningServer implements AutoCloseable {
     Files.move(data(), Files.createTempDirectory(home, "wiped").resolve(name));
   }
 
+  /** SIGTERM, after which its store is on disk. */
+  void stop() {
+    process().askToStop();
+    process().awaitExit(LIMIT);
+  }
+
   void kill() {
     process().kill();
   }

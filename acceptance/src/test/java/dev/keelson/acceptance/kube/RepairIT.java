@@ -1,5 +1,6 @@
 package dev.keelson.acceptance.kube;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,6 +18,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** Damages the first of three servers, whose flags would found a new cluster in an empty directory. */
 @Tag("failover")
@@ -50,6 +53,46 @@ final class RepairIT {
       start(a, true).assertRefused("has been repaired 2 times within 24 hours");
       assertEquals(last, voter(b, a));
       assertEquals(2, copies(a).size());
+    }
+  }
+
+  @Test
+  void a_server_whose_keys_differ_from_the_majority_repairs_itself() throws IOException, RocksDBException {
+    try (var a = new JoiningServer(home, "a"); var b = new JoiningServer(home, "b");
+        var c = new JoiningServer(home, "c")) {
+      TokenKeyFiles.in(a.pki());
+      start(a, true).awaitReady();
+      var ticket = a.token("--as=server");
+      b.join(ticket).awaitReady();
+      c.join(ticket).awaitReady();
+      var old = voter(a, c);
+      c.etcdctl("put", "kept", "acknowledged");
+      c.stop();
+      tamper(c.data().resolve("member/store"));
+
+      c.start("--initial-corrupt-check").awaitLog("found data inconsistency with peers");
+      c.awaitReady();
+      assertNotEquals(old, voter(a, c));
+      assertTrue(c.etcdctl("get", "kept").contains("acknowledged"));
+      awaitOutput("StoreRepaired", () -> events(b));
+      assertEquals("", a.etcdctl("alarm", "list").strip());
+    }
+  }
+
+  /** Changes a value in a stopped member's store, with valid checksums, as a fault in memory or software would. */
+  private static void tamper(Path store) throws IOException, RocksDBException {
+    var state = store.resolve(Files.readString(store.resolve("CURRENT")).strip());
+    try (var database = RocksDB.open(state.toString()); var rows = database.newIterator()) {
+      int changed = 0;
+      for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+        var value = new String(rows.value(), ISO_8859_1);
+        if (value.contains("acknowledged")) {
+          database.put(rows.key(), value.replace("acknowledged", "unasked for!").getBytes(ISO_8859_1));
+          changed++;
+        }
+      }
+      assertNotEquals(0, changed);
+      database.compactRange();
     }
   }
 

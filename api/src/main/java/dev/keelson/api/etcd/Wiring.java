@@ -27,6 +27,8 @@ import dev.keelson.api.etcd.config.Retention;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.UnixSocket;
 import dev.keelson.api.etcd.console.StoreConsole;
+import dev.keelson.api.etcd.corruption.CorruptionCheck;
+import dev.keelson.api.etcd.corruption.PeerHashes;
 import dev.keelson.api.etcd.gateway.Gateway;
 import dev.keelson.api.etcd.lease.LeaseKeeper;
 import dev.keelson.api.etcd.lease.LeaseSettings;
@@ -88,6 +90,8 @@ import java.util.concurrent.TimeUnit;
 /** Creates and connects a member's parts: store → replica → their listeners → services → HTTP server. */
 final class Wiring {
   private static final long PUBLISH_PAUSE_MILLIS = 100;
+  /** Enough for a usual store. A large one, or a silent peer, must not delay the start. */
+  private static final long FIRST_CHECK_WAIT_MILLIS = 2_000;
 
   private final Settings settings;
   private final DataDirectory directory;
@@ -176,6 +180,8 @@ final class Wiring {
 
   private Server serve(Replicated all, Readers readers) throws IOException {
     Backend backend = backend(all.store, all.replica, readers);
+    Loop upkeep = loop("upkeep");
+    CompletableFuture<Void> checked = checkForCorruption(backend, upkeep);
     var format = new ClusterFormat(backend, reports::newestFormat);
     var changes = new MemberChanges(
         backend, format, settings.features().strictReconfiguration(), settings.features().learnersMax(), time,
@@ -185,7 +191,7 @@ final class Wiring {
     Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, stale, time));
     var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
     var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper, all.version),
-        callChecks, directory.path(), loop("upkeep"));
+        callChecks, directory.path(), upkeep);
     Operations operations = operations(backend, all, services);
     var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
     ports.forMetrics();
@@ -199,9 +205,18 @@ final class Wiring {
         ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes), browserRules());
     parts.add(services).start();
     startCompaction(all.store, all.replica);
-    CompletableFuture<Void> ready = publish(all.replica).thenRun(catchUp::published);
+    CompletableFuture<Void> ready = publish(all.replica).thenRun(catchUp::published).thenCompose(_ -> checked);
     return new Server(server, services.local(), members, reports, format, routes, operations,
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
+  }
+
+  /** A server whose keys are found to differ before it is ready repairs itself without a restart. */
+  private CompletableFuture<Void> checkForCorruption(Backend backend, Loop loop) throws IOException {
+    var hashes = new PeerHashes(
+        identity.clusterId(), identity.memberId(), backend.store(), backend.slowTasks(), reports, time);
+    hashes.serve();
+    return new CorruptionCheck(settings.corruption(), hashes, backend.proposals(), exitCauses, loop).start()
+        .copy().completeOnTimeout(null, FIRST_CHECK_WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private CatchUp catchUp(Backend backend) {

@@ -47,7 +47,7 @@ record JsonMember(RunningMember running, HttpClient http) implements AutoCloseab
     return http.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString()).body();
   }
 
-  private String ask(String token, String call, String body) throws Exception {
+  String ask(String token, String call, String body) throws Exception {
     var url = url() + "/v3/" + call;
     var request = HttpRequest.newBuilder(URI.create(url)).POST(BodyPublishers.ofString(body.replace('\'', '"')));
     if (!token.isEmpty()) {

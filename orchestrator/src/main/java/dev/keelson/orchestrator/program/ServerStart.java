@@ -149,7 +149,8 @@ final class ServerStart {
       closing.add(renewal.start());
       var ended = new CompletableFuture<Ending>();
       var member = closing.add(repair.start(() -> RunningMember.start(
-          settings, StoreExposure.reservation(options.insecureClientUrls()), (what, cause) -> {
+          settings.forServer(options.autoRepair()), StoreExposure.reservation(options.insecureClientUrls()),
+          (what, cause) -> {
             repair.noteFailure(cause);
             ended.complete(Ending.of(what, cause, settings.member().dataDirectory()));
           })));

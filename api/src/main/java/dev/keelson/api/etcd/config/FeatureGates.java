@@ -9,12 +9,16 @@ import java.util.Set;
 record FeatureGates(Map<String, Boolean> given) {
   private static final String FLAG = "feature-gates";
   private static final String LEASE_CHECKPOINT = "LeaseCheckpoint";
-  /** Sets every alpha gate that is not listed, including {@code LeaseCheckpoint}. */
+  private static final String INITIAL_CORRUPT_CHECK = "InitialCorruptCheck";
+  private static final String COMPACT_HASH_CHECK = "CompactHashCheck";
+  /** Sets every alpha gate that is not listed, including the three above. */
   private static final String ALL_ALPHA = "AllAlpha";
+  private static final Set<String> EFFECTIVE =
+      Set.of(LEASE_CHECKPOINT, INITIAL_CORRUPT_CHECK, COMPACT_HASH_CHECK, ALL_ALPHA);
   /** Gates whose behaviour this server always has: only turning them off is without effect. */
   private static final Set<String> ALWAYS_ON = Set.of("FastLeaseKeepAlive", "LeaseCheckpointPersist");
-  private static final Set<String> KNOWN = Set.of(LEASE_CHECKPOINT, ALL_ALPHA, "AllBeta", "CompactHashCheck",
-      "FastLeaseKeepAlive", "InitialCorruptCheck", "LeaseCheckpointPersist", "PriorityRequest", "SetMemberLocalAddr",
+  private static final Set<String> KNOWN = Set.of(LEASE_CHECKPOINT, ALL_ALPHA, "AllBeta", COMPACT_HASH_CHECK,
+      "FastLeaseKeepAlive", INITIAL_CORRUPT_CHECK, "LeaseCheckpointPersist", "PriorityRequest", "SetMemberLocalAddr",
       "StopGRPCServiceOnDefrag", "TxnModeWriteWithSharedBuffer");
 
   static FeatureGates read(Values values) throws ConfigException {
@@ -31,13 +35,25 @@ record FeatureGates(Map<String, Boolean> given) {
   }
 
   boolean leaseCheckpoints() {
-    return given.getOrDefault(LEASE_CHECKPOINT, given.getOrDefault(ALL_ALPHA, false));
+    return isOn(LEASE_CHECKPOINT);
+  }
+
+  boolean initialCorruptCheck() {
+    return isOn(INITIAL_CORRUPT_CHECK);
+  }
+
+  boolean compactHashCheck() {
+    return isOn(COMPACT_HASH_CHECK);
+  }
+
+  private boolean isOn(String alphaGate) {
+    return given.getOrDefault(alphaGate, given.getOrDefault(ALL_ALPHA, false));
   }
 
   /** Those that were given and have no effect. */
   List<String> idle() {
     return given.keySet().stream()
-        .filter(name -> KNOWN.contains(name) && !name.equals(LEASE_CHECKPOINT) && !name.equals(ALL_ALPHA))
+        .filter(name -> KNOWN.contains(name) && !EFFECTIVE.contains(name))
         .filter(name -> !(ALWAYS_ON.contains(name) && given.getOrDefault(name, false)))
         .toList();
   }

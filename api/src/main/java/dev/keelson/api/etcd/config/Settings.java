@@ -18,6 +18,7 @@ public record Settings(
     ClientSettings client,
     Retention retention,
     Features features,
+    CorruptionSettings corruption,
     AuthSettings auth,
     LogSettings log,
     List<String> notices) {
@@ -51,6 +52,12 @@ public record Settings(
 
   public Settings {
     notices = List.copyOf(notices);
+  }
+
+  /** For the member of a Kubernetes server, which {@code repairs} damaged data or not. */
+  public Settings forServer(boolean repairs) {
+    return new Settings(
+        member, cluster, client, retention, features, corruption.forServer(repairs), auth, log, notices);
   }
 
   /** Reads flags, or variables, or the file: see etcd's documentation, "Configuration flags". */
@@ -120,6 +127,7 @@ public record Settings(
         ClientSettings.read(values),
         Retention.read(values),
         features(values, gates),
+        CorruptionSettings.read(values, gates),
         AuthSettings.read(values),
         LogSettings.read(values),
         notices);

@@ -134,11 +134,24 @@ public final class MemberReports {
     return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
   }
 
+  /** Calls what another member {@linkplain #serve serves}; the result has no fields if it does not. Blocks. */
+  public ObjectNode post(Member member, String path, Duration timeout) throws IOException {
+    return body(PageClient.post(first(member.peerUrls()), path, tls, timeout));
+  }
+
   private ObjectNode fetch(List<String> peerUrls, Duration timeout) throws IOException {
+    return body(PageClient.get(first(peerUrls), PAGE, tls, timeout));
+  }
+
+  private static String first(List<String> peerUrls) throws IOException {
     if (peerUrls.isEmpty()) {
       throw new IOException("it has no peer URL");
     }
-    var response = PageClient.get(peerUrls.getFirst(), PAGE, tls, timeout).split("\r\n\r\n", 2);
+    return peerUrls.getFirst();
+  }
+
+  private static ObjectNode body(String whole) throws IOException {
+    var response = whole.split("\r\n\r\n", 2);
     if (response.length < 2) {
       throw new IOException("the connection was closed");
     }

@@ -109,19 +109,31 @@ class SettingsTest {
 
   @Test
   void experimental_spellings_are_taken_and_noticed() throws ConfigException {
-    assertEquals(List.of("the flag --initial-corrupt-check is accepted for compatibility and has no effect"),
-        start("--experimental-initial-corrupt-check=true").notices());
+    assertEquals(List.of("the flag --memory-mlock is accepted for compatibility and has no effect"),
+        start("--experimental-memory-mlock=true").notices());
+    assertTrue(start("--experimental-initial-corrupt-check=true").corruption().initial());
     assertEquals(Duration.ofSeconds(5), start("--experimental-watch-progress-notify-interval=5s")
         .features().watchProgressInterval());
   }
 
   @Test
+  void only_a_server_checks_for_corruption_unless_it_is_told_not_to() throws ConfigException {
+    assertEquals(new CorruptionSettings(false, Optional.empty(), Duration.ZERO, false), start().corruption());
+    assertEquals(new CorruptionSettings(false, Optional.of(Duration.ofHours(1)), Duration.ZERO, true),
+        start().forServer(true).corruption());
+    assertEquals(Optional.of(Duration.ZERO), start("--corrupt-check-time=0").forServer(true).corruption().interval());
+    assertEquals(new CorruptionSettings(true, Optional.empty(), Duration.ofMinutes(1), false),
+        start("--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true").corruption());
+    assertThrows(ConfigException.class, () -> start("--compact-hash-check-enabled", "--compact-hash-check-time=0"));
+  }
+
+  @Test
   void a_feature_gate_switches_lease_checkpoints_and_others_are_noticed() throws ConfigException {
-    Settings settings = start("--feature-gates=InitialCorruptCheck=true, LeaseCheckpoint=true");
+    Settings settings = start("--feature-gates=PriorityRequest=true, LeaseCheckpoint=true");
 
     assertTrue(settings.features().leaseCheckpoints());
     assertEquals(
-        List.of("the feature gate InitialCorruptCheck is accepted for compatibility and has no effect"),
+        List.of("the feature gate PriorityRequest is accepted for compatibility and has no effect"),
         settings.notices());
     assertTrue(start("--feature-gates=AllAlpha=true").features().leaseCheckpoints());
     assertFalse(start("--feature-gates=AllAlpha=true,LeaseCheckpoint=false").features().leaseCheckpoints());

@@ -64,6 +64,8 @@ public final class MemberFindings {
       report.list("alarms").addObject().put("member", name).put("type", type);
       report.problem(Health.DEGRADED, "Alarm " + type + " on " + name + ": " + (type.equals("NOSPACE")
           ? "writes are refused; free disk space (the alarm clears at 256 MiB), or raise the quota"
+          : id.equals("0") ? "no majority has the same keys; compare \"keelson-etcdctl endpoint hashkv --cluster\","
+              + " replace the wrong members"
           : "replace that member")
           + ", then run \"keelson-etcdctl alarm disarm\".");
     }

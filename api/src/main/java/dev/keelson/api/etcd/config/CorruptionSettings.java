@@ -1,0 +1,39 @@
+package dev.keelson.api.etcd.config;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * When a member compares the hash of its keys with those of the others.
+ *
+ * @param initial whether it does so before it serves clients
+ * @param interval between periodic checks; zero for none, and empty if the operator has not chosen
+ * @param compactionInterval how often it looks for a new compaction, after which it checks; zero for never
+ * @param stops whether a member that differs from the majority stops, instead of raising the alarm
+ */
+public record CorruptionSettings(
+    boolean initial, Optional<Duration> interval, Duration compactionInterval, boolean stops) {
+  private static final String INTERVAL = "corrupt-check-time";
+  private static final String COMPACTION_INTERVAL = "compact-hash-check-time";
+  private static final Duration SERVER_INTERVAL = Duration.ofHours(1);
+
+  static CorruptionSettings read(Values values, FeatureGates gates) throws ConfigException {
+    var interval = values.duration(INTERVAL);
+    if (interval.isNegative()) {
+      throw values.wrong(INTERVAL, "expected a duration such as 1h, or 0s for no checks");
+    }
+    boolean afterCompactions = values.bool("compact-hash-check-enabled") || gates.compactHashCheck();
+    var compactionInterval = afterCompactions ? values.duration(COMPACTION_INTERVAL) : Duration.ZERO;
+    if (afterCompactions && !compactionInterval.isPositive()) {
+      throw values.wrong(COMPACTION_INTERVAL, "expected a positive duration, such as 1m");
+    }
+    return new CorruptionSettings(values.bool("initial-corrupt-check") || gates.initialCorruptCheck(),
+        Optional.of(interval).filter(_ -> values.isGiven(INTERVAL)), compactionInterval, false);
+  }
+
+  /** A Kubernetes server checks by default. If it can repair itself, it spares the cluster the alarm. */
+  CorruptionSettings forServer(boolean repairs) {
+    return new CorruptionSettings(
+        initial, Optional.of(interval.orElse(SERVER_INTERVAL)), compactionInterval, repairs);
+  }
+}

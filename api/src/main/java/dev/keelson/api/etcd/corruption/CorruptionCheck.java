@@ -1,0 +1,139 @@
+package dev.keelson.api.etcd.corruption;
+
+import dev.keelson.api.etcd.call.Proposals;
+import dev.keelson.api.etcd.config.CorruptionSettings;
+import dev.keelson.base.Causes;
+import dev.keelson.raft.FaultHandler;
+import dev.keelson.store.command.Command;
+import dev.keelson.store.loop.Loop;
+import dev.keelson.store.model.Alarm;
+import dev.keelson.store.model.DamagedData;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares hashes when the settings ask for it, and raises the CORRUPT alarm or stops this member. */
+public final class CorruptionCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
+
+  /** The words of etcd, for which runbooks search. */
+  private static final String INCONSISTENT = "found data inconsistency with peers";
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+  /** As in etcd, for an alarm that blames no member. */
+  private static final long NOBODY = 0;
+
+  private final CorruptionSettings settings;
+  private final PeerHashes hashes;
+  private final Proposals proposals;
+  private final FaultHandler faults;
+  private final Loop loop;
+
+  public CorruptionCheck(
+      CorruptionSettings settings, PeerHashes hashes, Proposals proposals, FaultHandler faults, Loop loop) {
+    this.settings = settings;
+    this.hashes = hashes;
+    this.proposals = proposals;
+    this.faults = faults;
+    this.loop = loop;
+  }
+
+  /**
+   * Blocks for the initial check, if there is one, and starts the others.
+   *
+   * @return completes when the first periodic check has ended, however
+   * @throws IOException if the initial check has found a difference
+   */
+  public CompletableFuture<Void> start() throws IOException {
+    if (settings.initial()) {
+      requireAgreement();
+    }
+    if (settings.compactionInterval().isPositive()) {
+      long compactedTo = compactedTo();
+      loop.post(() -> awaitCompaction(compactedTo));
+    }
+    return settings.interval().filter(Duration::isPositive).map(interval -> checkEvery(interval, FIRST_RETRY))
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  private void requireAgreement() throws IOException {
+    var result = hashes.compare().exceptionally(CorruptionCheck::failed).join();
+    switch (result.verdict()) {
+      case CONFIRMED -> LOG.info("initial corruption checking passed; no corruption");
+      case OPEN -> LOG.warn("too few members can compare their hashes yet, so this one starts unchecked: {}",
+          result.evidence());
+      case OUTVOTED -> throw outvoted(result);
+      case SPLIT -> throw new IOException(split(result));
+    }
+  }
+
+  /** A check without a verdict is repeated sooner, but less and less so: each reads all keys. */
+  private CompletableFuture<Void> checkEvery(Duration interval, Duration retry) {
+    return check().thenAccept(result -> loop.post(() -> {
+      boolean isOpen = result.verdict() == Verdict.OPEN;
+      var pause = isOpen ? Collections.min(List.of(retry, interval)) : interval;
+      loop.after(pause, () -> {
+        var _ = checkEvery(interval, isOpen ? pause.multipliedBy(2) : FIRST_RETRY);
+      });
+    }));
+  }
+
+  /** @param checked the compaction that the last verdict was about */
+  private void awaitCompaction(long checked) {
+    loop.after(settings.compactionInterval(), () -> {
+      if (compactedTo() == checked) {
+        awaitCompaction(checked);
+        return;
+      }
+      var _ = check().thenAccept(result ->
+          loop.post(() -> awaitCompaction(result.verdict() == Verdict.OPEN ? checked : result.compactedTo())));
+    });
+  }
+
+  private long compactedTo() {
+    try (var view = hashes.store().view()) {
+      return view.compactedTo();
+    }
+  }
+
+  /** Never fails: an alarm that could not be raised leaves the verdict open. */
+  private CompletableFuture<Poll.Result> check() {
+    return hashes.compare().thenCompose(result -> actOn(result).thenApply(_ -> result))
+        .exceptionally(CorruptionCheck::failed);
+  }
+
+  private CompletableFuture<?> actOn(Poll.Result result) {
+    if (result.verdict() == Verdict.SPLIT) {
+      return raiseAlarm(NOBODY, split(result));
+    }
+    if (result.verdict() == Verdict.OUTVOTED) {
+      if (!settings.stops()) {
+        return raiseAlarm(hashes.memberId(), String.valueOf(outvoted(result).getMessage()));
+      }
+      faults.fault("this member's keys differ from those of the majority", outvoted(result));
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private CompletableFuture<?> raiseAlarm(long member, String cause) {
+    LOG.error("raising the CORRUPT alarm: {}", cause);
+    return proposals.submit(new Command.RaiseAlarm(new Alarm(member, Alarm.Kind.CORRUPT)));
+  }
+
+  private static DamagedData outvoted(Poll.Result result) {
+    return new DamagedData(INCONSISTENT + ": " + result.evidence() + "; replace this member");
+  }
+
+  private static String split(Poll.Result result) {
+    return INCONSISTENT + ", and no majority agrees: " + result.evidence()
+        + "; choose the right member with 'etcdctl endpoint hashkv', and replace the others";
+  }
+
+  private static Poll.Result failed(Throwable failure) {
+    LOG.warn("failed to check this member's keys for corruption: {}", Causes.of(failure));
+    return new Poll.Result(Verdict.OPEN, 0, Causes.of(failure));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.keelson.api.etcd.corruption;
+
+import dev.keelson.api.etcd.call.SlowTasks;
+import dev.keelson.api.etcd.local.MemberReports;
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.Time;
+import dev.keelson.store.Store;
+import dev.keelson.store.model.Member;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Exchanges hashes with the other members, through the peer port. Any thread; never blocks. */
+public record PeerHashes(
+    long clusterId, long memberId, Store store, SlowTasks slowTasks, MemberReports peers, Time time) {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerHashes.class);
+
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(7);
+  /** A member may be slower than this one, and may first serve the others. */
+  private static final int OWN_TIMES_MAX = 10;
+
+  /** Responds to the other members, whatever this one's flags are. */
+  public void serve() {
+    peers.serve(path(memberId), revision -> !revision.matches("\\d{1,18}") ? "{}" : slowTasks.run(() -> {
+      try (var view = store.view()) {
+        return HashSample.of(view, Long.parseLong(revision)).json();
+      }
+    }).join());
+  }
+
+  /** Compares this member's keys as they are now. A full queue of slow tasks fails the result, not the call. */
+  CompletableFuture<Poll.Result> compare() {
+    return CompletableFuture.completedFuture(slowTasks).thenCompose(tasks -> tasks.run(this::startPoll))
+        .thenCompose(Poll::result);
+  }
+
+  private Poll startPoll() {
+    try (var view = store.view()) {
+      var voters = view.members().stream().filter(member -> !member.learner()).toList();
+      var others = voters.stream().filter(member -> member.id() != memberId).toList();
+      long begunNanos = time.monotonicNanos();
+      var own = others.isEmpty() ? HashSample.withoutHash(view) : HashSample.of(view, view.revision());
+      var timeout = ANSWER_MAX.plusNanos(OWN_TIMES_MAX * (time.monotonicNanos() - begunNanos));
+      var poll = new Poll(own, others.size() < voters.size(), others.size());
+      others.forEach(other -> Thread.startVirtualThread(() -> poll.add(other, ask(other, own.revision(), timeout))));
+      return poll;
+    }
+  }
+
+  private Optional<HashSample> ask(Member member, long revision, Duration timeout) {
+    try {
+      return HashSample.parse(peers.post(member, path(member.id()) + revision, timeout));
+    } catch (IOException | RuntimeException silent) {
+      LOG.debug("failed to get the hash of member {}: {}", Long.toHexString(member.id()), Causes.of(silent));
+      return Optional.empty();
+    }
+  }
+
+  /** With both ids, because a member's successor or another cluster may listen at its URL. */
+  private String path(long member) {
+    return "/keelson/hash/%x/%x/".formatted(clusterId, member);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.keelson.api.etcd.corruption;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.keelson.store.model.Member;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects the other voters' samples until they decide, so that a dead member delays nothing. Any thread. */
+final class Poll {
+  private final HashSample own;
+  private final boolean isVoter;
+  private final int voters;
+  private final Map<Member, HashSample> samples = new LinkedHashMap<>();
+  private final CompletableFuture<Result> result = new CompletableFuture<>();
+  private int awaited;
+
+  /** @param evidence the samples, for the log */
+  record Result(Verdict verdict, long compactedTo, String evidence) {}
+
+  Poll(HashSample own, boolean isVoter, int otherVoters) {
+    this.own = own;
+    this.isVoter = isVoter;
+    this.awaited = otherVoters;
+    this.voters = awaited + (isVoter ? 1 : 0);
+    decide();
+  }
+
+  /** Once for each of the other voters, also if it has sent no sample. */
+  synchronized void add(Member member, Optional<HashSample> sample) {
+    sample.ifPresent(sent -> samples.put(member, sent));
+    awaited--;
+    decide();
+  }
+
+  private void decide() {
+    var verdict = Verdict.of(own, isVoter, samples.values(), voters);
+    if (verdict != Verdict.OPEN || awaited == 0) {
+      result.complete(new Result(verdict, own.compactedTo(), "this member has " + own + samples.entrySet().stream()
+          .map(other -> ", " + Long.toHexString(other.getKey().id()) + " has " + other.getValue()).collect(joining())));
+    }
+  }
+
+  CompletableFuture<Result> result() {
+    return result;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.keelson.api.etcd.corruption;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import java.util.Collection;
+
+/** What the hashes of the voting members say about this member's data. */
+enum Verdict {
+  /** A majority has the same data. */
+  CONFIRMED,
+  /** A majority has other data, and agrees on it. */
+  OUTVOTED,
+  /** All have responded, and no majority agrees. */
+  SPLIT,
+  /** Too many are silent, behind, or at another compaction. */
+  OPEN;
+
+  /**
+   * @param own at its newest revision
+   * @param others those that other voting members have sent for that revision
+   * @param voters the number of all voting members
+   */
+  static Verdict of(HashSample own, boolean isVoter, Collection<HashSample> others, int voters) {
+    int majority = voters / 2 + 1;
+    var differing = others.stream().filter(other -> differ(own, other)).toList();
+    long agreeing = (isVoter ? 1 : 0)
+        + others.stream().filter(other -> hashesCompare(own, other) && !differ(own, other)).count();
+    if (agreeing >= majority) {
+      return CONFIRMED;
+    }
+    // A member that lacks the revision has no hash, and counts as equal to the others that lack it.
+    var alike = differing.stream().collect(groupingBy(HashSample::hash, counting()));
+    if (alike.values().stream().anyMatch(count -> count >= majority)) {
+      return OUTVOTED;
+    }
+    return !differing.isEmpty() && agreeing + differing.size() == voters ? SPLIT : OPEN;
+  }
+
+  /** The same entries give the same revision, and more entries give no lower one. */
+  private static boolean differ(HashSample own, HashSample other) {
+    return (other.appliedIndex() >= own.appliedIndex() && other.revision() < own.revision())
+        || (other.appliedIndex() <= own.appliedIndex() && other.revision() > own.revision())
+        || (hashesCompare(own, other) && !other.hash().equals(own.hash()));
+  }
+
+  private static boolean hashesCompare(HashSample own, HashSample other) {
+    return other.hash().isPresent() && other.compactedTo() == own.compactedTo();
+  }
+}
