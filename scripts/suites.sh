@@ -60,5 +60,36 @@ tags_of_classes() {
   done | sort -u
 }
 
-# suite_of_commit HASH: the suite that CI runs.
-suite_of_commit() { echo "${suites[16#${1:0:8} % ${#suites[@]}]}"; }
+# The suites that are about a file's subject. Empty if none is more so than the others that cover it.
+suites_aimed_at() {
+  case $1 in
+    acceptance/* | bench/* | docs/* | */src/test/*) ;;
+    agent/*[Ff]enc* | agent/*/network/peer/* | agent/*/offline/* | agent/src/main/c/*) echo failover ;;
+    orchestrator/*[Ff]enc* | orchestrator/*/controller/machine/* | orchestrator/*/controller/node/*) echo failover ;;
+    orchestrator/*Failover* | orchestrator/*/join/*Repair* | raft/*/leadership/*) echo failover ;;
+    agent/*/volume/* | orchestrator/operations/*/volume/*) echo volumes ;;
+    orchestrator/*/upgrade/* | setup/*/upgrade/* | dist/src/main/package/upgrade*) echo upgrade ;;
+    orchestrator/*/witness/* | orchestrator/*/tunnel/*) echo sites ;;
+    orchestrator/apiserver/*) echo api ;;
+  esac
+}
+
+# newest_changes COMMIT: the files of this commit and of those in the three hours before it, as often as they changed.
+newest_changes() {
+  local time
+  time=$(git log -1 --format=%ct "$1") || return
+  git log -z --format= --name-only --no-renames --max-age=$((time - 3 * 3600)) "$1" --
+}
+
+# suite_of_commit HASH: the suite that CI runs. The hash picks one of the newest changes that affect a suite, and then
+# one of its suites. So the more changes a suite is about, the likelier it is.
+suite_of_commit() {
+  local file names choices=() candidates=("${suites[@]}")
+  while IFS= read -r -d '' file; do
+    names=$(suites_aimed_at "$file")
+    [[ -n $names ]] || names=$(suites_covering "$file")
+    [[ $names =~ ^(core|machines)?$ ]] || choices+=("$names")
+  done < <(newest_changes "$1")
+  ((${#choices[@]} == 0)) || read -r -a candidates <<<"${choices[16#${1:8:8} % ${#choices[@]}]}"
+  echo "${candidates[16#${1:0:8} % ${#candidates[@]}]}"
+}

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,9 +89,26 @@ final class SuitesTest {
     assertEquals("", run(CHECKOUT, "tags_of_classes ModelTest"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+      "agent/src/main/java/fencing/Guard.java, failover",
+      "agent/src/main/java/volume/A.java console/a README.md, console volumes",
+      "etcdutl/A.java, store tutorials",
+      "README.md, " + ALL})
+  void ci_picks_among_the_suites_that_the_newest_commits_affect(String files, String suites) throws IOException {
+    // An old commit, one for each file, and then empty ones, each with another hash.
+    var picked = run(directory, """
+        export GIT_{AUTHOR,COMMITTER}_DATE=2026-01-01T00:00:00Z
+        %s
+        export GIT_{AUTHOR,COMMITTER}_DATE=2026-01-02T00:00:00Z
+        commit() { git add .; git -c user.name=test -c user.email=test@example.com commit -q --allow-empty -m next; }
+        for file in %s; do mkdir -p "$(dirname $file)"; echo b >$file; commit; done
+        for _ in {1..80}; do commit; suite_of_commit $(git rev-parse HEAD); done""".formatted(REPOSITORY, files));
+    assertEquals(Set.of(suites.split(" ", -1)), Set.copyOf(picked.lines().toList()));
+  }
+
   @Test
   void ci_runs_the_core_and_then_the_suite_of_its_commit() throws IOException {
-    assertEquals(ALL, run(directory, "for last in {0..9} a; do suite_of_commit 0000000${last}abcdef; done | xargs"));
     var printed = ci("echo dev $*");
     var suite = run(directory, "suite_of_commit $(git rev-parse HEAD)");
     assertEquals("dev test\nthis commit selects the suite %s\ndev test --suite=%1$s\nexit 0".formatted(suite), printed);
