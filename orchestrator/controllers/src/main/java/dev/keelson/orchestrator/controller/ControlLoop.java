@@ -177,15 +177,20 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  /** Conflicts are routine: they only mean that the cache was stale. */
+  /** Conflicts and deleted objects are routine: they only mean that the cache was stale. */
   private void report(ObjectKey key, RuntimeException cause) {
     switch (cause) {
-      case Refusal refusal when refusal.reason() == Reason.CONFLICT ->
+      case Refusal refusal when refusal.reason() == Reason.CONFLICT || isDeleted(key, refusal) ->
           LOG.debug("{} {}: {}", controller.name(), key, refusal.text());
       case Refusal refusal ->
           LOG.warn("Controller {} failed to sync {}; will retry: {}", controller.name(), key, refusal.text());
       case Unreachable broken -> LOG.debug("{} {}: {}", controller.name(), key, broken.getMessage());
       default -> LOG.error("Controller {} failed to sync {}; will retry", controller.name(), key, cause);
     }
+  }
+
+  private static boolean isDeleted(ObjectKey key, Refusal refusal) {
+    return refusal.reason() == Reason.NOT_FOUND
+        && refusal.details().filter(details -> details.name().equals(key.name())).isPresent();
   }
 }
