@@ -174,7 +174,7 @@ public final class ApiProcess implements AutoCloseable {
     return home.resolve("data/manifests");
   }
 
-  Path kubeconfig() {
+  public Path kubeconfig() {
     return home.resolve("admin.conf");
   }
 

@@ -51,6 +51,10 @@ final class KubeApiServer implements AutoCloseable {
     return Upstream.program("kube-apiserver");
   }
 
+  Player player() {
+    return player;
+  }
+
   void define(List<Episode> episodes) {
     player.define(episodes);
   }

@@ -131,6 +131,14 @@ final class Player implements AutoCloseable {
     }
   }
 
+  /** The response as it was sent. An empty body makes it a GET. */
+  HttpResponse<String> raw(String target, String accept, String body) throws IOException, InterruptedException {
+    return client.send(HttpRequest.newBuilder(URI.create(url + target)).timeout(LIMIT)
+        .method(body.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(body))
+        .headers("Authorization", "Bearer master", "Content-Type", Request.JSON, "Accept", accept).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
   @Override
   public void close() {
     client.shutdownNow();

@@ -13,7 +13,7 @@ final class Bodies {
     return switch (acceptance.encoding()) {
       case YAML -> YamlText.of(document);
       case PROTOBUF -> Messages.of(document);
-      case JSON -> acceptance.pretty() ? JsonText.pretty(document) : JsonText.compact(document);
+      case JSON -> acceptance.pretty() ? JsonText.pretty(document) : JsonText.line(JsonText.compact(document));
     };
   }
 }

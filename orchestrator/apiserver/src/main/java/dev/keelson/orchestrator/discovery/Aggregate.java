@@ -29,13 +29,13 @@ final class Aggregate {
         .put("kind", "APIGroupDiscoveryList").put("apiVersion", "apidiscovery.k8s.io/" + version);
     document.putObject("metadata");
     document.set("items", ListView.write(groups, APIGroupDiscovery.VALUES));
-    var body = document.toString().getBytes(StandardCharsets.UTF_8);
+    var body = (document + "\n").getBytes(StandardCharsets.UTF_8);
     return new Aggregate(
         "application/json;g=apidiscovery.k8s.io;v=" + version + ";as=APIGroupDiscoveryList", body, tag(body));
   }
 
   void answer(ApiCall call) {
-    var headers = Map.of("etag", tag, "vary", "Accept");
+    var headers = Map.of("etag", tag, "vary", "Accept, User-Agent");
     if (call.http().header("if-none-match").filter(tag::equals).isPresent()) {
       call.replyAsIs(304, "", new byte[0], headers);
     } else {

@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.types.apidiscovery.v2.APIResourceDiscovery;
 import dev.keelson.orchestrator.types.apidiscovery.v2.APISubresourceDiscovery;
 import dev.keelson.orchestrator.types.apidiscovery.v2.APIVersionDiscovery;
 import dev.keelson.orchestrator.types.meta.v1.GroupVersionKind;
-import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 
 /** All groups in one document (apidiscovery.k8s.io, KEP-3352). */
 final class AggregatedDocuments {
@@ -24,7 +23,7 @@ final class AggregatedDocuments {
 
   static APIGroupDiscovery emptyGroup(String name) {
     var group = APIGroupDiscovery.empty();
-    group.editMetadata().setName(name).omitEmpty().setNull(ObjectMeta.CREATION_TIMESTAMP_FIELD);
+    group.editMetadata().setName(name).omitEmpty();
     return group;
   }
 

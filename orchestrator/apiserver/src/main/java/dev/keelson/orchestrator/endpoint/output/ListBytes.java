@@ -33,7 +33,7 @@ final class ListBytes {
       first = false;
       write(item.bytes(), out);
     }
-    out.write(bytes("]}"));
+    out.write(bytes("]}\n"));
   }
 
   private void write(byte[] item, OutputStream out) throws IOException {

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.query.Listing;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.InProcessCall;
+import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.kind.BuiltInKind;
 import dev.keelson.orchestrator.object.Metadata;
@@ -55,7 +56,7 @@ public final class Presenter {
     } else if (acceptance.encoding() == Encoding.PROTOBUF) {
       call.replyBytes(200, acceptance.contentType(), new EntryMessages(served.resource()).enveloped(entry));
     } else {
-      call.replyBytes(200, acceptance.contentType(), entry.bytes());
+      call.replyBytes(200, acceptance.contentType(), JsonText.line(entry.bytes()));
     }
   }
 

@@ -73,14 +73,12 @@ public final class Pages {
   public void answer(ApiCall call) {
     var path = call.info().path();
     if (path.isEmpty() || path.equals("/")) {
-      index(call, 200);
+      index(call);
       return;
     }
     var page = find(path);
-    if (page.isEmpty() && pages.keySet().stream().anyMatch(known -> path.startsWith(known + "/"))) {
+    if (page.isEmpty()) {
       unknown(call);
-    } else if (page.isEmpty()) {
-      index(call, 404);
     } else if (!READS.contains(call.http().method())) {
       throw Refusals.methodNotAllowed();
     } else {
@@ -97,17 +95,17 @@ public final class Pages {
         .findFirst();
   }
 
-  private void index(ApiCall call, int status) {
+  private void index(ApiCall call) {
     var document = JsonNodeFactory.instance.objectNode();
     var paths = document.putArray("paths");
     var listed = new TreeSet<>(pages.keySet());
     listed.removeAll(unlisted);
     listed.addAll(others.get());
     listed.forEach(paths::add);
-    call.replyBytes(status, "application/json", document.toPrettyString().getBytes(StandardCharsets.UTF_8));
+    call.replyBytes(200, "application/json", document.toPrettyString().getBytes(StandardCharsets.UTF_8));
   }
 
-  /** For unknown groups and versions, in the words of Go's server. */
+  /** For unknown paths, in the words of Go's server. */
   public static void unknown(ApiCall call) {
     call.replyBytes(404, "text/plain; charset=utf-8", "404 page not found\n".getBytes(StandardCharsets.UTF_8));
   }

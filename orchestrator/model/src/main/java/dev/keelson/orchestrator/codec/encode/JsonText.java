@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.codec.encode;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.Shape;
+import java.util.Arrays;
 
 /** Encodes JSON exactly like Go, for responses and for the store. */
 public final class JsonText {
@@ -22,6 +23,13 @@ public final class JsonText {
     var writer = new JsonWriter();
     writer.write(value, shape);
     return writer.bytes();
+  }
+
+  /** Compact JSON as a response has it: Go's encoder ends it with a newline, which readers of lines wait for. */
+  public static byte[] line(byte[] compact) {
+    var line = Arrays.copyOf(compact, compact.length + 1);
+    line[compact.length] = '\n';
+    return line;
   }
 
   /** With two spaces a level, for people. */
