@@ -97,7 +97,7 @@ cluster_lab() {
   # Debian 13 has Docker's client in a package of its own.
   (need_packages "${lab_packages[@]}" && need_packages /usr/bin/docker:docker-cli) ||
     say "continuing without these packages; some exercises need them"
-  (nodes_up --proxy-mode=iptables --classic-names=true "${flags[@]}" >/dev/null)
+  (nodes_up --proxy-mode=iptables --classic-names=true --list-removed-versions=true "${flags[@]}" >/dev/null)
   need_jdk
   # The lab's own start finds the nodes running, and would list them again.
   printed=$("$product/bin/keelson" lab --dir "$PWD/$run" -- true 2>&1) || die "$printed"

@@ -78,6 +78,11 @@ public final class UpCommand implements Callable<Integer> {
       description = "Spread stateless replicas again after a node has returned (default: true for a new cluster).")
   private @Nullable Boolean rebalance;
 
+  @Option(names = "--list-removed-versions", arity = "0..1", paramLabel = "true|false",
+      description = "Show API versions that Kubernetes has removed to all clients, not only to kubectl (default: false"
+          + " for a new cluster).")
+  private @Nullable Boolean listRemovedVersions;
+
   @Option(names = "--egress", arity = "0..1", paramLabel = "true|false",
       description = "Give pods access to external networks, by enabling IPv4 forwarding and masquerading on this"
           + " machine (default: false).")
@@ -196,6 +201,7 @@ public final class UpCommand implements Callable<Integer> {
       case DISABLE -> disable;
       case FAILOVER -> failover;
       case REBALANCE -> rebalance;
+      case LIST_REMOVED_VERSIONS -> listRemovedVersions;
       case EGRESS -> egress;
       case DNS -> dns;
       case HOLLOW -> hollow;

@@ -35,8 +35,9 @@ import picocli.CommandLine.Spec;
     customSynopsis = "keelson lab [FLAG...] [-- COMMAND...]",
     description = {
         "Opens a shell for tutorials, with minikube and the old forms of kubectl.",
-        "Starts the local cluster with --proxy-mode=iptables --classic-names, which restarts one that runs without"
-            + " them. The cluster keeps running when the shell exits. Other flags of \"keelson up\" are remembered."
+        "Starts the local cluster with --proxy-mode=iptables --classic-names --list-removed-versions, which restarts"
+            + " one that runs without them. The cluster keeps running when the shell exits. Other flags of"
+            + " \"keelson up\" are remembered."
     },
     footer = {"", "Example: sudo keelson lab", "then:    minikube ssh"})
 public final class LabCommand implements Callable<Integer> {

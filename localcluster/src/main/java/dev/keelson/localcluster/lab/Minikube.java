@@ -63,7 +63,7 @@ public final class Minikube implements Runnable {
     requireNonNull(spec).commandLine().usage(out());
   }
 
-  @Command(name = "start", description = "Starts the cluster (keelson up --proxy-mode=iptables --classic-names).")
+  @Command(name = "start", description = "Starts the cluster (keelson up with the flags of the lab).")
   void start(@Mixin StartFlags flags,
       @Option(names = {"--driver", "--vm-driver", "--cpus", "--memory", "--disk-size", "--container-runtime",
           "--kubernetes-version"}, hidden = true) @Nullable List<String> ignored) throws IOException {

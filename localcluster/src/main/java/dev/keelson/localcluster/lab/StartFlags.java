@@ -31,7 +31,8 @@ final class StartFlags {
 
   /** The arguments of {@code keelson up}. The cluster remembers all other settings. */
   List<String> forUp(Path directory) {
-    var flags = new ArrayList<>(List.of("--dir=" + directory, "--proxy-mode=iptables", "--classic-names=true"));
+    var flags = new ArrayList<>(List.of(
+        "--dir=" + directory, "--proxy-mode=iptables", "--classic-names=true", "--list-removed-versions=true"));
     if (nodes != null) {
       flags.add("--nodes=" + nodes);
     }

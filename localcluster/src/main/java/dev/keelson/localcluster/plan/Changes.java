@@ -20,7 +20,8 @@ public final class Changes {
   /** Files that {@code up} would overwrite, and {@code down --wipe} delete, whoever made them. */
   private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");
 
-  private static final Settings NEW_CLUSTER = new Settings(Map.of(Setting.FAILOVER, "fast", Setting.REBALANCE, "true"));
+  private static final Settings NEW_CLUSTER = new Settings(
+      Map.of(Setting.FAILOVER, "fast", Setting.REBALANCE, "true", Setting.LIST_REMOVED_VERSIONS, "false"));
 
   private Changes() {}
 
@@ -48,12 +49,12 @@ public final class Changes {
     return wanted;
   }
 
-  /** The variables of {@code ./dev up} hold for one start, except failover and those that the data depends on. */
+  /** The variables of {@code ./dev up} hold for one start, except those that the data or the cluster's age decide. */
   private static Settings remembered(Settings saved, Running running, Caller caller) {
     var kept = new EnumMap<Setting, String>(Setting.class);
     FIXED.forEach(setting -> kept.put(setting, saved.get(setting)));
-    kept.put(Setting.FAILOVER, saved.get(Setting.FAILOVER));
-    kept.put(Setting.REBALANCE, saved.get(Setting.REBALANCE));
+    Stream.of(Setting.FAILOVER, Setting.REBALANCE, Setting.LIST_REMOVED_VERSIONS)
+        .forEach(setting -> kept.put(setting, saved.get(setting)));
     return caller.isCheckout() && !running.hasMembers() ? new Settings(kept) : saved;
   }
 

@@ -37,7 +37,7 @@ final class Services {
           --initial-cluster %5$s --initial-cluster-token keelson-dev --initial-cluster-state new \\
           --advertise-address %4$s --cluster-cidr %6$s \\
           --service-cluster-ip-range %7$s \\
-          --load-balancer-pool %8$s%11$s \\
+          --load-balancer-pool %8$s%11$s %15$s \\
           --cert-dir %9$s --write-kubeconfig %10$s
         """.formatted(word(host.product().program()), Layout.member(index),
         word(layout.file(Layout.node(index) + "/member")), address,
@@ -46,7 +46,11 @@ final class Services {
         word(layout.file("pki")), word(layout.kubeconfig(index)),
         SWITCHES.stream().flatMap(each -> layout.settings().find(each).map(value -> " --" + each.key() + "=" + value)
             .stream()).collect(Collectors.joining()),
-        word(layout.directory()), OwnerQueries.SOCKET_VARIABLE, Layout.STORE_ADMINS_SOCKET);
+        word(layout.directory()), OwnerQueries.SOCKET_VARIABLE, Layout.STORE_ADMINS_SOCKET, removedVersions(layout));
+  }
+
+  private static String removedVersions(Layout layout) {
+    return "--list-removed-versions=" + layout.settings().get(Setting.LIST_REMOVED_VERSIONS);
   }
 
   static String agent(Layout layout, Host host, int index) {
@@ -89,7 +93,8 @@ final class Services {
         "--initial-cluster", list(layout.indexes(), i -> Layout.member(i) + "=" + peer.apply(i)),
         "--initial-cluster-token", "keelson-dev", "--initial-cluster-state", "new",
         "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(layout.apiPort(index)),
-        "--cert-dir", layout.file("pki").toString(), "--write-kubeconfig", layout.kubeconfig(index).toString());
+        "--cert-dir", layout.file("pki").toString(), "--write-kubeconfig", layout.kubeconfig(index).toString(),
+        removedVersions(layout));
   }
 
   /** They use another member when theirs is gone. */

@@ -27,6 +27,8 @@ public enum Setting {
   FAILOVER("kubernetes", "", matches("fast|kubernetes"), "fast or kubernetes"),
   /** Its default is like that of {@link #FAILOVER}. */
   REBALANCE("false", "", matches("true|false"), "true or false"),
+  /** Its default is like that of {@link #FAILOVER}. */
+  LIST_REMOVED_VERSIONS("true", "", matches("true|false"), "true or false"),
   EGRESS("false", "", matches("true|false"), "true or false"),
   DNS("", "", Setting::isAddressList, "IPv4 addresses other than loopback, separated by commas"),
   HOLLOW("0", "", matches("0|[1-9]\\d{0,5}"), "a number of nodes, such as 100"),

@@ -53,11 +53,19 @@ final class ChangesTest {
   void only_a_new_cluster_gets_fast_failover_and_keeps_it_until_a_flag_changes_it() {
     var created = Optional.of(Changes.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
     assertEquals("fast", Changes.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.FAILOVER));
-    assertEquals(Settings.DEFAULT, Changes.apply(created, Map.of(Setting.FAILOVER, "kubernetes"), COMPLETE, KEELSON));
+    assertEquals(new Settings(Map.of(Setting.LIST_REMOVED_VERSIONS, "false")),
+        Changes.apply(created, Map.of(Setting.FAILOVER, "kubernetes"), COMPLETE, KEELSON));
     assertEquals("kubernetes", apply(Map.of(), STOPPED).get(Setting.FAILOVER));
     assertEquals("true", Changes.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.REBALANCE));
     assertEquals("false", apply(Map.of(Setting.FAILOVER, "fast"), STOPPED).get(Setting.REBALANCE));
     assertTrue(refusal(Map.of(Setting.REBALANCE, "true"), STOPPED).contains("add --failover=fast"));
+  }
+
+  @Test
+  void only_a_new_cluster_hides_removed_versions_by_itself() {
+    var created = Optional.of(Changes.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
+    assertFalse(Changes.apply(created, Map.of(), STOPPED, CHECKOUT).is(Setting.LIST_REMOVED_VERSIONS));
+    assertTrue(apply(Map.of(), STOPPED).is(Setting.LIST_REMOVED_VERSIONS));
   }
 
   @Test

@@ -119,6 +119,12 @@ final class ApiFlags {
           + " GROUP/VERSION/RESOURCE (default: all enabled).")
   List<String> runtimeConfig = new ArrayList<>();
 
+  @Option(names = "--list-removed-versions", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
+      fallbackValue = "true",
+      description = "Show API versions that Kubernetes has removed to all clients, not only to kubectl"
+          + " (default: ${DEFAULT-VALUE}).")
+  boolean listRemovedVersions = true;
+
   @Option(names = "--enable-bootstrap-token-auth", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
       description = "Allow nodes to join with a bootstrap token (default: ${DEFAULT-VALUE}).")
@@ -202,7 +208,7 @@ final class ApiFlags {
 
   private RuntimeConfig runtime() throws IOException {
     try {
-      return RuntimeConfig.of(runtimeConfig).emulating(emulated.release());
+      return RuntimeConfig.of(runtimeConfig).emulating(emulated.release()).listingRemoved(listRemovedVersions);
     } catch (IllegalArgumentException wrong) {
       throw new IOException(wrong.getMessage(), wrong);
     }

@@ -171,12 +171,17 @@ final class ConfigPlan {
     return address;
   }
 
-  /** The server's own defaults stay those of Kubernetes, so that an upgrade changes no existing cluster. */
+  /** The server's own defaults stay as they were, so that an upgrade changes no existing cluster. */
   static MachineConfig forNewCluster(MachineConfig config) {
-    var withMode = config.server("failover").isPresent() ? config
-        : config.with(HEADER, List.of(inSection(SERVER, "failover", "fast")));
-    return withMode.server("rebalance").isPresent() || !withMode.server("failover").equals(Optional.of("fast"))
-        ? withMode : withMode.with(HEADER, List.of(inSection(SERVER, "rebalance", "true")));
+    var result = withDefault(config, "failover", "fast");
+    if (result.server("failover").equals(Optional.of("fast"))) {
+      result = withDefault(result, "rebalance", "true");
+    }
+    return withDefault(result, "list-removed-versions", "false");
+  }
+
+  private static MachineConfig withDefault(MachineConfig config, String flag, String value) {
+    return config.server(flag).isPresent() ? config : config.with(HEADER, List.of(inSection(SERVER, flag, value)));
   }
 
   /** Sets the ticket that the user gave. It replaces an earlier one, because tokens expire and servers go. */

@@ -97,6 +97,7 @@ final class InstallerTest {
           advertise-client-urls: http://127.0.0.1:2379
           failover: fast
           rebalance: true
+          list-removed-versions: false
         agent:
           data-dir: ROOT/var/lib/keelson-agent
           join: TOKEN@https://10.0.0.2:6443
@@ -158,6 +159,16 @@ final class InstallerTest {
     assertEquals(Optional.empty(), machine.config().server("rebalance"));
     machine.run("init", "--rebalance");
     assertEquals(Optional.of("true"), machine.config().server("rebalance"));
+  }
+
+  @Test
+  void an_existing_cluster_hides_removed_versions_only_with_the_flag() throws Exception {
+    machine.run("init");
+    operatorWrites("config.yaml", machine.config().text().replace("list-removed-versions: false\n", ""));
+    machine.run("init");
+    assertEquals(Optional.empty(), machine.config().server("list-removed-versions"));
+    machine.run("init", "--list-removed-versions=false");
+    assertEquals(Optional.of("false"), machine.config().server("list-removed-versions"));
   }
 
   @Test

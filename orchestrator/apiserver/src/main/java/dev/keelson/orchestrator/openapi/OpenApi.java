@@ -45,6 +45,11 @@ public final class OpenApi {
     return new OpenApi(registry, neighbours, schema, Descriptions.read());
   }
 
+  /** The documents of other resources. */
+  public OpenApi of(Supplier<Registry> other) {
+    return new OpenApi(other, neighbours, schema, descriptions);
+  }
+
   /** {@code /openapi/v3}: where the documents are. */
   public Page v3Index() {
     return page("v3", JSON, all(), beside(), out -> out.write(index()));

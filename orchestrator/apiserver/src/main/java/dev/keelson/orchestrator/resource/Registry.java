@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class Registry {
   private final List<Resource> builtIn;
   private final RuntimeConfig config;
+  private final Registry listed;
 
   private final SequencedMap<GroupVersion, Map<String, Resource>> byVersion = new LinkedHashMap<>();
 
@@ -48,6 +49,8 @@ public final class Registry {
         storedByGroup.computeIfAbsent(stored.group(), _ -> new HashMap<>()).putIfAbsent(stored.plural(), stored));
     this.servedByPlace = byVersion.values().stream().flatMap(resources -> resources.values().stream())
         .collect(Collectors.groupingBy(resource -> resource.place().path(), Collectors.toUnmodifiableList()));
+    this.listed = config.listsRemoved() ? this : new Registry(
+        builtIn.stream().filter(resource -> !resource.has(Trait.ALIAS)).toList(), config.listingRemoved(true), custom);
   }
 
   /** Built-in resources cannot be replaced. */
@@ -67,6 +70,15 @@ public final class Registry {
    */
   public Registry withCustom(List<Resource> custom) {
     return new Registry(builtIn, config, custom);
+  }
+
+  /** What discovery shows to most clients. It may lack the versions that Kubernetes has removed. */
+  public Registry listed() {
+    return listed;
+  }
+
+  public boolean listsAll() {
+    return config.listsRemoved();
   }
 
   /** The release of Kubernetes whose API this is. */

@@ -14,10 +14,11 @@ import java.util.stream.Stream;
  *
  * @param choices by {@code api/all}, {@code api/beta}, {@code apps/v1}, {@code apps/v1/deployments}
  * @param release {@code --emulated-version}
+ * @param listsRemoved whether discovery shows the versions that Kubernetes has removed to all clients
  */
-public record RuntimeConfig(Map<String, Boolean> choices, Release release) {
+public record RuntimeConfig(Map<String, Boolean> choices, Release release, boolean listsRemoved) {
   /** Serves what Kubernetes serves by default, and its removed versions. */
-  public static final RuntimeConfig USUAL = new RuntimeConfig(Map.of(), Release.LATEST);
+  public static final RuntimeConfig USUAL = new RuntimeConfig(Map.of(), Release.LATEST, true);
 
   private static final Pattern CHOICE = Pattern.compile("([^=/]+(?:/[^=/]+){0,2})(?:=(true|false|))?");
 
@@ -41,11 +42,15 @@ public record RuntimeConfig(Map<String, Boolean> choices, Release release) {
       var name = choice.group(1).matches("v\\d+") ? "api/" + choice.group(1) : choice.group(1);
       choices.put(name, !"false".equals(choice.group(2)));
     }
-    return new RuntimeConfig(choices, Release.LATEST);
+    return new RuntimeConfig(choices, Release.LATEST, true);
   }
 
   public RuntimeConfig emulating(Release other) {
-    return new RuntimeConfig(choices, other);
+    return new RuntimeConfig(choices, other, listsRemoved);
+  }
+
+  public RuntimeConfig listingRemoved(boolean lists) {
+    return new RuntimeConfig(choices, release, lists);
   }
 
   boolean serves(Resource resource) {

@@ -15,7 +15,8 @@ import java.util.Optional;
 /** Finds the handler of a request. */
 record Router(
     Aggregator others, Availability availability, ResourceMetrics metrics, Endpoints endpoints,
-    DiscoveryPages discovery, ProgramRoutes program, Optional<ConsoleLogin> console, Pages pages, Release release) {
+    ByClient<DiscoveryPages> discovery, ProgramRoutes program, Optional<ConsoleLogin> console, Pages pages,
+    Release release) {
   void answer(ApiCall call) {
     if (others.answer(call, availability)) {
       return;
@@ -26,7 +27,7 @@ record Router(
       if (!endpoints.answer(call)) {
         Pages.unknown(call);
       }
-    } else if (!discovery.answer(call) && !program.answer(call)
+    } else if (!discovery.of(call).answer(call) && !program.answer(call)
         && !(console.isPresent() && console.get().answer(call))) {
       pages.answer(call);
     }

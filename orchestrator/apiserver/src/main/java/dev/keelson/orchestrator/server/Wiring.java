@@ -243,7 +243,8 @@ final class Wiring {
     // Must be complete before the first response: if the garbage collector gets "not found", it deletes the dependents.
     parts.add(Follower.of(catalog, AggregationKeeper.GROUP, AggregationKeeper.PLURAL,
         new AggregationKeeper(aggregator, availability))).synced().join();
-    var discovery = new DiscoveryPages(catalog::registry, availability::served, settings.advertised());
+    var discovery = ByClient.of(
+        catalog::registry, registry -> new DiscoveryPages(registry, availability::served, settings.advertised()));
     var flows = new FlowControl(settings.flow(), catalog, parts);
     FlowKeeper.start(catalog, lookup, clock, parts);
     var traffic = parts.add(new Traffic(this::isServed, flows, clock));
@@ -379,13 +380,14 @@ final class Wiring {
         new Component("etcd-0", () -> isStoreWell() ? Optional.empty() : Optional.of("the store is not responding")));
   }
 
-  private Pages pages(DiscoveryPages discovery, Availability availability) {
+  private Pages pages(ByClient<DiscoveryPages> discovery, Availability availability) {
     var live = List.of(new Check("ping", () -> true), new Check("etcd", this::isStoreWell));
     var ready = List.of(new Check("ping", () -> true), new Check("etcd", () -> store.hasJoined() && isStoreWell()),
         new Check("informer-sync", () -> access.synced().isDone()), new Check("shutdown", announcer::isStaying));
     var documents = keys.derive(now -> new IssuerDocuments(settings.access().issuer(),
         "https://" + settings.advertised() + IssuerDocuments.KEYS_PATH, now.tokens().verifying()));
-    var openApi = new OpenApiPages(OpenApi.of(catalog::registry, availability::described, schema));
+    var described = OpenApi.of(catalog::registry, availability::described, schema);
+    var openApi = ByClient.of(catalog::registry, registry -> new OpenApiPages(described.of(registry)));
     var healthz = new HealthPage("/healthz", withStoreChecks(live));
     var livez = new HealthPage("/livez", live);
     var readyz = new HealthPage("/readyz", withStoreChecks(ready));
@@ -394,9 +396,9 @@ final class Wiring {
     if (release.has(Feature.COMPONENT_STATUSZ)) {
       pages.addZPages(new ZPages("kube-apiserver", release, settings.flags(), clock));
     }
-    return pages.list(discovery::paths)
-        .add("/openapi/v2", openApi::v2)
-        .addTree("/openapi/v3", openApi::v3)
+    return pages.list(discovery.listed()::paths)
+        .add("/openapi/v2", call -> openApi.of(call).v2(call))
+        .addTree("/openapi/v3", call -> openApi.of(call).v3(call))
         .addService("/version", new VersionPage(release))
         .addTree("/healthz", healthz).addTree("/livez", livez).addTree("/readyz", readyz)
         .add("/metrics/slis", HealthPage.indicators(List.of(healthz, livez, readyz)))

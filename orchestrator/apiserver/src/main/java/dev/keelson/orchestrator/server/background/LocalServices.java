@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 public final class LocalServices {
   private static final String AUTOMATIC = "kube-aggregator.kubernetes.io/automanaged";
   private static final String WHILE_DEFINED = "true";
+  private static final String ON_START = "onstart";
 
   private final ResourceCatalog catalog;
   private final CatalogLookup lookup;
@@ -35,9 +36,10 @@ public final class LocalServices {
     this.systemFields = systemFields;
   }
 
-  /** Adds those that are missing, and takes away those of definitions that have gone. */
+  /** Adds those that are missing, and takes away those of definitions that have gone and of unlisted versions. */
   public void ensure() {
-    var registry = catalog.registry();
+    var served = catalog.registry();
+    var registry = served.listed();
     var there = lookup.list(AggregationKeeper.GROUP, AggregationKeeper.PLURAL, "").stream()
         .collect(Collectors.toMap(Metadata::name, service -> service));
     var objects = catalog.stored(AggregationKeeper.GROUP, AggregationKeeper.PLURAL).orElseThrow().objects();
@@ -46,9 +48,14 @@ public final class LocalServices {
     Concurrently.forEach(versions.stream().filter(version -> !there.containsKey(name(version))).toList(),
         version -> create(objects, version, registry));
     var names = versions.stream().map(LocalServices::name).collect(Collectors.toSet());
-    there.values().stream()
-        .filter(service -> ApiObject.of(service).label(AUTOMATIC).equals(WHILE_DEFINED))
-        .filter(service -> !names.contains(Metadata.name(service))).forEach(objects::remove);
+    var servedNames = served.versions().stream().map(LocalServices::name).collect(Collectors.toSet());
+    there.forEach((name, service) -> {
+      var management = ApiObject.of(service).label(AUTOMATIC);
+      if (!names.contains(name)
+          && (management.equals(WHILE_DEFINED) || (management.equals(ON_START) && servedNames.contains(name)))) {
+        objects.remove(service);
+      }
+    });
   }
 
   private static String name(GroupVersion version) {
@@ -59,7 +66,7 @@ public final class LocalServices {
     boolean custom = registry.of(version).stream().anyMatch(Resource::isCustom);
     var priority = Priority.of(version, registry);
     var service = APIService.TYPE.create();
-    service.editMetadata().setName(name(version)).editLabels().put(AUTOMATIC, custom ? WHILE_DEFINED : "onstart");
+    service.editMetadata().setName(name(version)).editLabels().put(AUTOMATIC, custom ? WHILE_DEFINED : ON_START);
     systemFields.identify(service.tree());
     service.editSpec().setGroup(version.group()).setVersion(version.version())
         .setGroupPriorityMinimum(priority.group()).setVersionPriority(priority.version());

@@ -43,14 +43,15 @@ public final class SharedSettings {
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
       "pod-network", "disable-network-policy", "disable-kube-proxy", "disable",
       "history-retention", "history-max-bytes", "history-include", "console", "emulated-version",
-      "disable-force-detach-on-timeout", "failover", "rebalance")).toList();
+      "disable-force-detach-on-timeout", "failover", "rebalance", "list-removed-versions")).toList();
 
   /** What a cluster has if its record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED = Map.ofEntries(
       entry("pod-network", "auto"), entry("disable-network-policy", "false"), entry("disable-kube-proxy", "false"),
       entry("history-retention", "24h"), entry("history-max-bytes", "64Mi"), entry("history-include", ""),
       entry("console", "true"), entry("emulated-version", ""), entry("disable-force-detach-on-timeout", "false"),
-      entry("disable", ""), entry("failover", "kubernetes"), entry("rebalance", "false"));
+      entry("disable", ""), entry("failover", "kubernetes"), entry("rebalance", "false"),
+      entry("list-removed-versions", "true"));
 
   /** Lists whose order has no meaning. */
   private static final Set<String> UNORDERED =
