@@ -81,7 +81,7 @@ final class RepairIT {
 
   /** Changes a value in a stopped member's store, with valid checksums, as a fault in memory or software would. */
   private static void tamper(Path store) throws IOException, RocksDBException {
-    var state = store.resolve(Files.readString(store.resolve("CURRENT")).strip());
+    var state = store.resolve(Files.readString(store.resolve("live")).strip());
     try (var database = RocksDB.open(state.toString()); var rows = database.newIterator()) {
       int changed = 0;
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {

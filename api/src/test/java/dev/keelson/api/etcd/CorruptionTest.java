@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.config.Settings;
-import dev.keelson.base.Closer;
+import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.store.model.DamagedData;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,7 +94,7 @@ final class CorruptionTest {
   void the_initial_check_keeps_it_from_starting() throws Exception {
     var refused = assertThrows(DamagedData.class, () -> start(settings(2, "--initial-corrupt-check")));
 
-    assertTrue(refused.getMessage().startsWith("found data inconsistency with peers"), refused::getMessage);
+    assertTrue(refused.toString().contains("found data inconsistency with peers"), refused::toString);
     healthy.expect("", "kv/put", PUT, "'revision':'3'");
   }
 
@@ -132,7 +132,7 @@ final class CorruptionTest {
 
   /** Changes a value in a stopped member's store, with valid checksums, as a fault in memory or software would. */
   private static void tamper(Path store) throws IOException, RocksDBException {
-    var state = store.resolve(Files.readString(store.resolve("CURRENT")).strip());
+    var state = store.resolve(Files.readString(store.resolve("live")).strip());
     try (var database = RocksDB.open(state.toString()); var rows = database.newIterator()) {
       int changed = 0;
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.acceptance.cluster.Upstream;
 import dev.keelson.acceptance.kube.ApiProcess;
-import dev.keelson.base.Closer;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
