@@ -164,7 +164,7 @@ final class InstallerTest {
   @Test
   void an_existing_cluster_hides_removed_versions_only_with_the_flag() throws Exception {
     machine.run("init");
-    operatorWrites("config.yaml", machine.config().text().replace("list-removed-versions: false\n", ""));
+    operatorWrites("config.yaml", machine.config().text().replace("  list-removed-versions: false\n", ""));
     machine.run("init");
     assertEquals(Optional.empty(), machine.config().server("list-removed-versions"));
     machine.run("init", "--list-removed-versions=false");

@@ -61,11 +61,11 @@ final class IssuedIT {
     keelson = parts.add(new Player(server.url(), server.authority()));
     for (var player : List.of(real, keelson)) {
       create(player, "/api/v1/namespaces", "{'metadata':{'name':'issued'}}");
-      create(player, NAMESPACE + "/serviceaccounts", "{'metadata':{'name':'default'}}");
+      create(player, NAMESPACE + "/serviceaccounts", "{'metadata':{'name':'app'}}");
       create(player, NAMESPACE + "/secrets", "{'metadata':{'name':'s'}}");
       create(player, "/api/v1/nodes", "{'metadata':{'name':'n'}}");
-      create(player, NAMESPACE + "/pods",
-          "{'metadata':{'name':'p'},'spec':{'nodeName':'n','containers':[{'name':'c','image':'i'}]}}");
+      create(player, NAMESPACE + "/pods", "{'metadata':{'name':'p'},"
+          + "'spec':{'nodeName':'n','serviceAccountName':'app','containers':[{'name':'c','image':'i'}]}}");
     }
   }
 
@@ -82,7 +82,7 @@ final class IssuedIT {
       "{'boundObjectRef':{'apiVersion':'v1','kind':'Pod','name':'p'},'expirationSeconds':3607}"})
   void tokens(String spec) throws Exception {
     assertAlike(player -> {
-      var request = create(player, NAMESPACE + "/serviceaccounts/default/token", "{'spec':" + spec + "}");
+      var request = create(player, NAMESPACE + "/serviceaccounts/app/token", "{'spec':" + spec + "}");
       return Stream.of(request.at("/status/token").asText().split("\\.")).limit(2)
           .map(part -> new String(Base64.getUrlDecoder().decode(part), UTF_8)).collect(Collectors.joining("."))
           .replaceAll(UUID_4, "UUID").replaceAll(":\\d{10}\\b", ":TIME");

@@ -141,8 +141,8 @@ final class ClusterAddresses {
 
   private IPAddress record(String address, ServiceName service) {
     var record = IPAddress.empty().setKind(IPAddress.TYPE.kind()).setApiVersion(IPAddress.TYPE.apiVersion());
-    var labels = record.editMetadata().setName(address).setUid(Uuids.random(random)).setCreationTimestamp(clock.instant())
-        .editLabels();
+    var labels = record.editMetadata().setName(address).setUid(Uuids.random(random))
+        .setCreationTimestamp(clock.instant()).editLabels();
     labels.put("ipaddress.kubernetes.io/ip-family", IpSyntax.isV6(address) ? "IPv6" : "IPv4");
     labels.put(ServiceCidrs.MANAGED_BY, ServiceCidrs.ALLOCATOR);
     record.editSpec().editParentRef().setResource("services").setNamespace(service.namespace()).setName(service.name());
