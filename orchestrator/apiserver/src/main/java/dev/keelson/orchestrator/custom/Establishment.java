@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.custom;
 
+import dev.keelson.orchestrator.rules.access.ApiApproval;
+import dev.keelson.orchestrator.rules.access.Conversions;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionCondition;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionNames;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Decides which names a definition gets, and whether its resources are served (apiextensions' naming and establishing
@@ -65,6 +68,7 @@ public final class Establishment {
   }
 
   private CustomResourceDefinition decided(String now) {
+    approval().ifPresent(condition -> condition.write(definition, now));
     var wanted = definition.spec().names();
     var accepted = definition.editStatus().editAcceptedNames();
     accept(wanted.plural(), resources, "PluralConflict", accepted::setPlural);
@@ -75,16 +79,34 @@ public final class Establishment {
     accepted.setCategories(wanted.categories()).omitEmpty();
     conflict.orElse(new Condition("NamesAccepted", true, "NoConflicts", "no conflicts found")).write(definition, now);
     if (!Definition.isEstablished(definition)) {
-      (conflict.isEmpty()
-          ? new Condition("Established", true, "InitialNamesAccepted", "the initial names have been accepted")
-          : new Condition("Established", false, "NotAccepted", "not all names are accepted")).write(definition, now);
+      established().write(definition, now);
     }
     return definition;
   }
 
+  private Optional<Condition> approval() {
+    if (!ApiApproval.isRequiredIn(definition.spec().group())) {
+      return Optional.empty();
+    }
+    var annotation = definition.metadata().annotations().getOrDefault(ApiApproval.ANNOTATION, "");
+    var approval = ApiApproval.of(annotation);
+    return Optional.of(new Condition("KubernetesAPIApprovalPolicyConformant", approval == ApiApproval.APPROVED,
+        approval.reason(), approval.message(annotation)));
+  }
+
+  private Condition established() {
+    if (conflict.isPresent()) {
+      return new Condition("Established", false, "NotAccepted", "not all names are accepted");
+    }
+    // Objects could not be converted until a controller has replaced the placeholder.
+    return Conversions.isPlaceholder(definition.spec().conversion().webhook().clientConfig().caBundleText())
+        ? new Condition("Established", false, "InvalidCABundle", "The conversion webhook CABundle is invalid")
+        : new Condition("Established", true, "InitialNamesAccepted", "the initial names have been accepted");
+  }
+
   private void accept(String name, Set<String> taken, String reason, Consumer<String> setter) {
     if (taken.contains(name)) {
-      refuse(reason, name);
+      refuse(reason, List.of(name));
     } else {
       setter.accept(name);
     }
@@ -95,11 +117,12 @@ public final class Establishment {
     if (taken.isEmpty()) {
       accepted.setShortNames(wanted);
     } else {
-      taken.forEach(name -> refuse("ShortNamesConflict", name));
+      refuse("ShortNamesConflict", taken);
     }
   }
 
-  private void refuse(String reason, String name) {
-    conflict = Optional.of(new Condition("NamesAccepted", false, reason, "\"" + name + "\" is already in use"));
+  private void refuse(String reason, List<String> names) {
+    var all = names.stream().map(name -> "\"" + name + "\" is already in use").collect(Collectors.joining(", "));
+    conflict = Optional.of(new Condition("NamesAccepted", false, reason, names.size() > 1 ? "[" + all + "]" : all));
   }
 }

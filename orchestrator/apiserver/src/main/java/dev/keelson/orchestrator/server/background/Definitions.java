@@ -76,6 +76,9 @@ public final class Definitions implements Observer {
     if (definition.isDeleting()) {
       cleanup.begin(definition);
     }
+    if (before != null && !before.definition().status().acceptedNames().sameAs(definition.status().acceptedNames())) {
+      retryConflicts(name);
+    }
   }
 
   /** Whether it leads to the same resources. */
@@ -113,13 +116,18 @@ public final class Definitions implements Observer {
     }
   }
 
-  /** Names that it had may be free for others. */
   @Override
   public void remove(ObjectNode object) {
-    known.remove(ApiObject.of(object).name());
+    var name = ApiObject.of(object).name();
+    known.remove(name);
     serve();
-    List.copyOf(known.values()).stream().map(Known::definition)
-        .filter(other -> !Definition.isEstablished(other))
+    retryConflicts(name);
+  }
+
+  /** Names that a definition has given up may be free for the others. */
+  private void retryConflicts(String changed) {
+    List.copyOf(known.values()).stream().map(Known::definition).filter(other -> !other.name().equals(changed))
+        .filter(other -> !Definition.isEstablished(other) || !other.status().isTrue("NamesAccepted"))
         .forEach(other -> stored().find("", other.name()).ifPresent(this::put));
   }
 

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.rules.access;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.admissionregistration.v1.WebhookClientConfigField;
 import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceConversionField;
@@ -9,7 +8,7 @@ import java.util.Base64;
 import java.util.Set;
 
 /** Validates {@code spec.conversion} of a CustomResourceDefinition. Errors have the paths of v1beta1, as upstream. */
-final class Conversions {
+public final class Conversions {
   private Conversions() {}
 
   static void check(CustomResourceConversionField conversion) {
@@ -45,13 +44,15 @@ final class Conversions {
   /** Manifests often have a placeholder that a controller replaces. It must not replace a working bundle again. */
   static void checkCaBundle(CustomResourceConversionField conversion, CustomResourceConversionField old) {
     var bundle = client(conversion).caBundle();
-    if (conversion.strategy().is("Webhook") && isPlaceholder(bundle) && !isPlaceholder(client(old).caBundle())) {
+    if (conversion.strategy().is("Webhook") && isPlaceholder(bundle.text())
+        && !isPlaceholder(client(old).caBundle().text())) {
       bundle.invalid("unable to load root certificates: unable to parse bytes as PEM block");
     }
   }
 
-  private static boolean isPlaceholder(FieldValue bundle) {
-    return !bundle.blank()
-        && !new String(Base64.getMimeDecoder().decode(bundle.text()), StandardCharsets.UTF_8).contains("-----BEGIN ");
+  /** Whether a {@code caBundle} is set, but has no certificate. */
+  public static boolean isPlaceholder(String bundle) {
+    return !bundle.isEmpty()
+        && !new String(Base64.getMimeDecoder().decode(bundle), StandardCharsets.UTF_8).contains("-----BEGIN ");
   }
 }

@@ -13,7 +13,6 @@ import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefi
 import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionSpecField;
 import dev.keelson.orchestrator.rules.fields.apiextensions.v1.CustomResourceDefinitionVersionField;
 import dev.keelson.orchestrator.value.Names;
-import dev.keelson.orchestrator.value.Url;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -28,8 +27,6 @@ final class Definitions {
       .changing(Change.rechecked(Definitions::common).and(Definitions::changed))
       .status((definition, _) -> acceptedNames(definition));
 
-  private static final String APPROVAL = "api-approved.kubernetes.io";
-  private static final Pattern PROTECTED_GROUP = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
   private static final Pattern UNPRINTABLE = Pattern.compile("[^\\p{L}\\p{M}\\p{N}\\p{P}\\p{S} ]");
   private static final int WARNING_BYTES_MAX = 256;
 
@@ -55,8 +52,8 @@ final class Definitions {
     names(spec.names());
     Conversions.check(spec.conversion());
     storedVersions(definition.status().storedVersions(), spec.versions());
-    if (PROTECTED_GROUP.matcher(spec.group().text()).matches()) {
-      approval(definition.metadata().annotations().key(APPROVAL));
+    if (ApiApproval.isRequiredIn(spec.group().text())) {
+      approval(definition.metadata().annotations().key(ApiApproval.ANNOTATION));
     }
     if (spec.preserveUnknownFields().flag()) {
       spec.preserveUnknownFields().invalid(
@@ -75,13 +72,11 @@ final class Definitions {
   }
 
   private static void approval(FieldValue annotation) {
-    var rule = "protected groups must have approval annotation \"" + APPROVAL + "\"";
-    var source = ", see https://github.com/kubernetes/enhancements/pull/1111";
-    var text = annotation.text();
-    if (text.isEmpty()) {
-      annotation.required(rule + source);
-    } else if (!text.startsWith("unapproved") && (!Url.problems(text).isEmpty() || Url.parse(text).host().isEmpty())) {
-      annotation.invalid(rule + " with either a URL or a reason starting with \"unapproved\"" + source);
+    var approval = ApiApproval.of(annotation.text());
+    switch (approval) {
+      case MISSING -> annotation.required(approval.message(annotation.text()));
+      case INVALID -> annotation.invalid(approval.message(annotation.text()));
+      case APPROVED, UNAPPROVED -> { }
     }
   }
 
