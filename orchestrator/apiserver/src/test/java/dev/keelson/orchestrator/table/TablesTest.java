@@ -173,12 +173,27 @@ final class TablesTest {
         - {name: None, type: string, jsonPath: .spec.none}
         """).valueStream().map(CustomResourceColumnDefinition::of).toList());
     assertEquals("Name Size Ready* Since Tags Odd None", names(table));
-    assertEquals("x | 3 | True | 60m | a,b | odd | null", cells(table, """
+    assertEquals("x | 3 | True | 60m | a | odd | null", cells(table, """
         metadata: {name: x, creationTimestamp: '2026-11-21T11:00:00Z', annotations: {a.b/c: odd}}
         spec: {size: 3, tags: [a, b]}
         status: {conditions: [{type: Other, status: 'False'}, {type: Ready, status: 'True'}]}
         """));
     assertEquals("Name Age", names(Tables.custom(List.of())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"integer, 2.7, 2", "number, 2.5, 2.5", "date, soon, <invalid>", "date, 5, null"})
+  void a_custom_cell_has_the_type_of_its_column(String type, String value, String cell) {
+    var column = CustomResourceColumnDefinition.of(Yaml.node("{name: A, type: " + type + ", jsonPath: .a}"));
+    assertEquals("x | " + cell, cells(Tables.custom(List.of(column)), "{metadata: {name: x}, a: " + value + "}"));
+  }
+
+  @Test
+  void a_custom_column_without_a_description_names_its_path() {
+    var table = Tables.custom(Yaml.node("[{name: A, jsonPath: .a}, {name: B, jsonPath: .b, description: mine}]")
+        .valueStream().map(CustomResourceColumnDefinition::of).toList());
+    assertEquals(List.of("", "Custom resource definition column (in JSONPath format): .a", "mine"),
+        table.columnDefinitions().findValuesAsText("description"));
   }
 
   @ParameterizedTest
