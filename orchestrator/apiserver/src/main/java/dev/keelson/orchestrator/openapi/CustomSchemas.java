@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** The schemas of custom resources from their definitions, with the fields that all objects have. */
 final class CustomSchemas {
+  static final String SELECTABLE_FIELDS = "x-kubernetes-selectable-fields";
+
   private CustomSchemas() {}
 
   /**
@@ -24,9 +26,26 @@ final class CustomSchemas {
         return JSONSchemaProps.empty().setType("object").tree();
       }
       simplify(schema);
+    } else {
+      unfold(schema);
     }
     completeEmbedded(schema, common);
     return complete(schema.setType("object"), common).tree();
+  }
+
+  /** Adds the fields that selectors may name to the schema of a kind or of its list. */
+  static ObjectNode selectableBy(List<String> jsonPaths, ObjectNode schema) {
+    jsonPaths.forEach(path ->
+        schema.withArrayProperty(SELECTABLE_FIELDS).addObject().put("fieldPath", path.replaceFirst("^\\.", "")));
+    return schema;
+  }
+
+  /** Spells out an int-or-string for clients that do not know the extension. */
+  private static void unfold(JSONSchemaProps schema) {
+    if (schema.xKubernetesIntOrString() && !schema.hasAnyOf() && !schema.hasAllOf()) {
+      schema.setAnyOf(List.of(JSONSchemaProps.empty().setType("integer"), JSONSchemaProps.empty().setType("string")));
+    }
+    parts(schema).forEach(CustomSchemas::unfold);
   }
 
   /** The common schemas are shared, not copied: a definition may have thousands of embedded objects. */

@@ -31,7 +31,8 @@ final class Fingerprint {
     digest.update(more.getBytes(StandardCharsets.UTF_8));
     for (var resource : resources) {
       var row = resource + " " + resource.names() + resource.place() + resource.verbs().stream().sorted().toList()
-          + resource.subresources();
+          + resource.subresources()
+          + resource.custom().map(custom -> custom.listKind() + custom.selectableFields()).orElse("");
       digest.update(row.getBytes(StandardCharsets.UTF_8));
       resource.custom().map(custom -> custom.published().digest().getBytes(StandardCharsets.UTF_8))
           .ifPresent(digest::update);

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.openapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterators;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.codec.encode.YamlText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,7 +60,9 @@ final class Gnostic {
 
   /** NamedAny, for extensions. */
   static ProtoMessage extension(String name, JsonNode value) {
-    return named(name, any(value));
+    // JSON is YAML too, and much faster to write. Clients compare the text of this one extension.
+    return named(name, name.equals(CustomSchemas.SELECTABLE_FIELDS)
+        ? new ProtoMessage().text(2, new String(YamlText.of(value), StandardCharsets.UTF_8)) : any(value));
   }
 
   static ProtoMessage any(JsonNode value) {

@@ -57,7 +57,7 @@ final class ResourcePaths {
     var name = TypeNames.of(resource);
     var identity = groupVersionKind(resource.version(), resource.kind());
     return resource.custom()
-        .map(custom -> schemas.addCustom(name, custom.published(), identity, type("core/v1", "ConfigMap")))
+        .map(custom -> schemas.addCustom(name, custom, identity, type("core/v1", "ConfigMap")))
         .orElseGet(() -> schemas.addKind(name, resource.shape(), identity));
   }
 
@@ -130,8 +130,9 @@ final class ResourcePaths {
   /** The list's own kind; empty for resources without lists. */
   private String list(Resource resource) {
     if (resource.isCustom()) {
-      return schemas.addCustomList(TypeNames.of(resource) + "List", TypeNames.of(resource),
-          groupVersionKind(resource.version(), resource.listKind()), type("core/v1", "ConfigMapList"));
+      var identity = groupVersionKind(resource.version(), resource.listKind());
+      return schemas.addCustomList(TypeNames.ofCustomList(resource), TypeNames.of(resource),
+          resource.custom().orElseThrow(), identity, type("core/v1", "ConfigMapList"));
     }
     var kind = resource.kind() + "List";
     return schema.type(resource.shape().groupVersion(), kind)

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.openapi;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.resource.PackedJson;
+import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.Field;
 import dev.keelson.orchestrator.schema.ListShape;
@@ -67,18 +67,21 @@ final class SchemaWriter {
   }
 
   /** Adds the kind of a custom resource, whose schema its definition has. */
-  String addCustom(String name, PackedJson schema, ObjectNode groupVersionKind, StructShape model) {
+  String addCustom(String name, Custom version, ObjectNode groupVersionKind, StructShape model) {
     var fields = commonFields(model);
     known.add(name);
-    custom.put(name, () ->
-        identified(CustomSchemas.kind(schema.read(), dialect, fields), groupVersionKind));
+    var schema = version.published();
+    var selectable = version.selectableFields();
+    custom.put(name, () -> identified(
+        CustomSchemas.selectableBy(selectable, CustomSchemas.kind(schema.read(), dialect, fields)), groupVersionKind));
     return name;
   }
 
   /** Adds lists of a kind that was added. */
-  String addCustomList(String name, String kind, ObjectNode groupVersionKind, StructShape model) {
+  String addCustomList(String name, String kind, Custom version, ObjectNode groupVersionKind, StructShape model) {
     known.add(name);
-    schemas.put(name, identified(CustomSchemas.list(reference(kind), commonFields(model)), groupVersionKind));
+    var list = CustomSchemas.list(reference(kind), commonFields(model));
+    schemas.put(name, identified(CustomSchemas.selectableBy(version.selectableFields(), list), groupVersionKind));
     return name;
   }
 

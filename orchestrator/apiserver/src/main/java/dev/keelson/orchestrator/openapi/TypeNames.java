@@ -38,12 +38,17 @@ final class TypeNames {
 
   /** The kind of a resource; that of a custom one is called after its group: {@code com.example.stable.v1.CronTab}. */
   static String of(Resource resource) {
-    if (!resource.isCustom()) {
-      return of(resource.version(), resource.kind());
-    }
+    return resource.isCustom() ? custom(resource, resource.kind()) : of(resource.version(), resource.kind());
+  }
+
+  static String ofCustomList(Resource resource) {
+    return custom(resource, resource.listKind());
+  }
+
+  private static String custom(Resource resource, String kind) {
     var parts = new ArrayList<>(List.of(resource.group().split("\\.", -1)));
     Collections.reverse(parts);
-    return String.join(".", parts) + "." + resource.version().version() + "." + resource.kind();
+    return String.join(".", parts) + "." + resource.version().version() + "." + kind;
   }
 
   /** A kind in the version in which it is served, which may be older than its shape. */

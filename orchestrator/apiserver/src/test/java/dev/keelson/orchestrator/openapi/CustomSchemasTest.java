@@ -53,6 +53,12 @@ final class CustomSchemasTest {
   }
 
   @Test
+  void version_3_spells_out_an_int_or_string() {
+    var schema = kind("{type: object, properties: {a: {x-kubernetes-int-or-string: true}}}", Dialect.V3);
+    assertEquals(Yaml.node("[{type: integer}, {type: string}]"), schema.at("/properties/a/anyOf"));
+  }
+
+  @Test
   void metadata_is_described() {
     assertFalse(kind("{type: object}", Dialect.V2).at("/properties/metadata/description").asText().isEmpty());
     var third = kind("{type: object}", Dialect.V3).at("/properties/metadata");
