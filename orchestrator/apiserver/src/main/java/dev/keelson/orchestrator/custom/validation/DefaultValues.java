@@ -28,8 +28,8 @@ final class DefaultValues {
 
   /** Call this only after the cost of the rules has been checked, which limits the work here. */
   static void checkRules(JSONSchemaPropsField root) {
-    visit(root, false, (schema, _) ->
-        report(schema.defaultValue(), new ObjectRules(schema.view()).errors(schema.defaultValue().node(), NOTHING)));
+    visit(root, false, (schema, _) -> report(schema.defaultValue(),
+        new ObjectRules(schema.view(), schema.release()).errors(schema.defaultValue().node(), NOTHING)));
   }
 
   /** Visits the schemas that have a default. Like Kubernetes, it does not enter {@code additionalProperties}. */

@@ -31,7 +31,7 @@ final class Doubles {
     }
   }
 
-  private static JsonNode key(JsonNode item, JSONSchemaProps schema) {
+  static JsonNode key(JsonNode item, JSONSchemaProps schema) {
     var key = JsonNodeFactory.instance.objectNode();
     for (var name : schema.xKubernetesListMapKeys()) {
       if (item.has(name)) {

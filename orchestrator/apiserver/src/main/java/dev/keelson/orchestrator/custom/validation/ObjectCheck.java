@@ -20,7 +20,7 @@ public final class ObjectCheck {
 
   public ObjectCheck(JSONSchemaProps schema, Release release) {
     this.form = new SchemaCheck(schema, release);
-    this.rules = ObjectRules.any(schema) ? Optional.of(new ObjectRules(schema)) : Optional.empty();
+    this.rules = ObjectRules.any(schema) ? Optional.of(new ObjectRules(schema, release)) : Optional.empty();
   }
 
   /**
@@ -32,11 +32,9 @@ public final class ObjectCheck {
     return withRules(form.errors(object, old), object, old);
   }
 
-  /** For a write to the subresource, where errors without a field of their own name the status. */
+  /** For a write to the subresource. */
   public List<FieldError> statusErrors(JsonNode object, JsonNode old) {
-    return withRules(form.errors(object, old).stream()
-        .map(error -> error.path().equals("<nil>") ? new FieldError("status", error.reason(), error.body()) : error)
-        .toList(), object, old);
+    return withRules(form.statusErrors(object, old), object, old);
   }
 
   private List<FieldError> withRules(List<FieldError> ofStructure, JsonNode object, JsonNode old) {

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.cel.Budget;
 import dev.keelson.orchestrator.cel.Expression;
 import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.Values;
+import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import dev.keelson.orchestrator.types.apiextensions.v1.ValidationRule;
@@ -29,6 +30,7 @@ public final class ObjectRules {
   private static final JsonNode NOTHING = MissingNode.getInstance();
 
   private final JSONSchemaProps schema;
+  private final Release release;
   private final Map<String, Expression> expressions = new ConcurrentHashMap<>();
 
   /** Made once for all: it takes long. */
@@ -36,7 +38,8 @@ public final class ObjectRules {
     static final Language LANGUAGE = new Language(Set.of(SELF, OLD));
   }
 
-  public ObjectRules(JSONSchemaProps schema) {
+  public ObjectRules(JSONSchemaProps schema, Release release) {
+    this.release = release;
     this.schema = schema;
   }
 
@@ -79,17 +82,9 @@ public final class ObjectRules {
     }
     boolean kept = value.isArray() && Trees.same(value, old);
     for (int i = 0; value.isArray() && i < value.size(); i++) {
-      var before = kept ? old.path(i) : counterpart(value.get(i), old, schema);
+      var before = kept ? old.path(i) : Correlation.counterpart(value.get(i), old, schema);
       check(path + "[" + i + "]", value.get(i), before, Subschemas.items(schema), findings);
     }
-  }
-
-  /** In a list that has changed, items are the same only if keys say so. */
-  static JsonNode counterpart(JsonNode item, JsonNode old, JSONSchemaProps schema) {
-    var keys = schema.xKubernetesListMapKeys();
-    return keys.isEmpty() ? NOTHING : old.valueStream()
-        .filter(each -> keys.stream().allMatch(key -> each.path(key).equals(item.path(key))))
-        .findFirst().orElse(NOTHING);
   }
 
   private Optional<FieldError> broken(
@@ -102,7 +97,7 @@ public final class ObjectRules {
       var expression = compiled(rule.rule());
       boolean free = rule.optionalOldSelf().orElse(false);
       // A rule about the value alone is not held against what was there before the rule.
-      if (expression.mentions(OLD) ? old.isMissingNode() && !free : Trees.same(value, old)) {
+      if (expression.mentions(OLD) ? old.isMissingNode() && !free : Correlation.isUnchanged(value, old, schema)) {
         return Optional.empty();
       }
       var variables = new HashMap<String, Object>();
@@ -110,7 +105,8 @@ public final class ObjectRules {
       variables.put(OLD, free ? Optional.of(old).filter(there -> !there.isMissingNode())
           .map(there -> Values.of(there, schema)) : Values.of(old, schema));
       return expression.holds(variables, budget) ? Optional.empty()
-          : Optional.of(error(path, schema, rule, spoken(rule, variables, budget).orElseGet(() -> message(rule))));
+          : Optional.of(
+              error(path, value, schema, rule, spoken(rule, variables, budget).orElseGet(() -> message(rule))));
     } catch (Budget.Spent spent) {
       budget.end();
       return Optional.of(invalid(path, schema, spent.text(message(rule))));
@@ -123,17 +119,26 @@ public final class ObjectRules {
     return expressions.computeIfAbsent(text, Shared.LANGUAGE::compile);
   }
 
-  private static FieldError error(String path, JSONSchemaProps schema, ValidationRule rule, String message) {
+  private FieldError error(String path, JsonNode value, JSONSchemaProps schema, ValidationRule rule, String message) {
     var place = FieldPaths.inError(path, rule.fieldPath(), schema);
     return switch (rule.reason()) {
       case FIELD_VALUE_FORBIDDEN -> FieldError.forbidden(place, message);
       case FIELD_VALUE_REQUIRED -> FieldError.required(place, message);
       case FIELD_VALUE_DUPLICATE -> {
-        var error = invalid(place, schema, message);
+        var error = violated(place, value, schema, message);
         yield new FieldError(place, "FieldValueDuplicate", error.body().replaceFirst("Invalid", "Duplicate"));
       }
-      default -> invalid(place, schema, message);
+      default -> violated(place, value, schema, message);
     };
+  }
+
+  /** Since 1.35, Kubernetes shows a scalar itself, and nothing of an object or list. */
+  private FieldError violated(String path, JsonNode value, JSONSchemaProps schema, String message) {
+    if (!release.atLeast(Release.V1_35)) {
+      return invalid(path, schema, message);
+    }
+    var field = path.isEmpty() ? "<nil>" : path;
+    return value.isContainerNode() ? FieldError.invalid(field, message) : FieldError.invalid(field, value, message);
   }
 
   /** What {@code messageExpression} says, if it says anything. */

@@ -29,38 +29,78 @@ public final class SchemaCheck {
    * @param old missing when the object is new
    */
   public List<FieldError> errors(JsonNode object, JsonNode old) {
-    var errors = errors("", object, old, schema);
-    extensions("", object, old, schema, errors);
+    // A schema may admit only some versions or kinds, whatever the old object had.
+    var before = old.isObject() ? Trees.shallowCopy(old).remove(List.of("apiVersion", "kind")) : old;
+    return withExtensions(errors("", object, before, schema), object, old);
+  }
+
+  /** For a write to the subresource. Kubernetes validates the status alone, so its messages have relative paths. */
+  List<FieldError> statusErrors(JsonNode object, JsonNode old) {
+    var errors = new ArrayList<FieldError>();
+    var inner = schema.properties().getOrZero("status");
+    if (object.has("status") && inner.isPresent()) {
+      errors("", object.path("status"), old.path("status"), inner).stream().map(Wording::inStatus).forEach(errors::add);
+    }
+    return withExtensions(errors, object, old);
+  }
+
+  /** As in Kubernetes, the list types do not bind an object that already violates any of them. */
+  private List<FieldError> withExtensions(List<FieldError> errors, JsonNode object, JsonNode old) {
+    walk("", object, old, schema, errors, embedded(errors));
+    var duplicates = duplicates(object, old);
+    if (!duplicates.isEmpty() && duplicates(old, MissingNode.getInstance()).isEmpty()) {
+      errors.addAll(duplicates);
+    }
     return errors;
   }
 
   /** Of a default, whose other errors Kubernetes reports only if its embedded resources are valid. */
   List<FieldError> defaultErrors(JsonNode value) {
     var errors = new ArrayList<FieldError>();
-    extensions("", value, MissingNode.getInstance(), schema, errors);
+    withExtensions(errors, value, MissingNode.getInstance());
     return errors.isEmpty() ? errors("", value, schema) : errors;
   }
 
-  /** Checks list types and embedded resources. Their errors name the key of a map in brackets, unlike the others. */
-  private void extensions(String path, JsonNode value, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
+  /** A check of an object or list. Its errors name the key of a map in brackets, unlike those of the keywords. */
+  private interface Extension {
+    void check(String path, JsonNode value, JSONSchemaProps schema);
+  }
+
+  private Extension embedded(List<FieldError> errors) {
+    return (path, value, inner) -> {
+      if (value.isObject() && inner.xKubernetesEmbeddedResource()) {
+        Embedded.check(path.isEmpty() ? "" : path + ".", value, errors, release);
+      }
+    };
+  }
+
+  private List<FieldError> duplicates(JsonNode object, JsonNode old) {
+    var errors = new ArrayList<FieldError>();
+    walk("", object, old, schema, errors, (path, value, inner) -> {
+      if (value.isArray()) {
+        Doubles.check(path, value, inner, errors);
+      }
+    });
+    return errors;
+  }
+
+  /** Visits the objects and lists that have changed, until there are enough errors. */
+  private static void walk(
+      String path, JsonNode value, JsonNode old, JSONSchemaProps schema, List<FieldError> errors, Extension extension) {
     if (!value.isContainerNode() || !schema.isPresent() || errors.size() >= FieldError.REPORTED_MAX
         || Trees.same(value, old)) {
       return;
     }
-    var prefix = path.isEmpty() ? "" : path + ".";
-    if (value.isArray()) {
-      Doubles.check(path, value, schema, errors);
-      for (int i = 0; i < value.size(); i++) {
-        var before = ObjectRules.counterpart(value.get(i), old, schema);
-        extensions(path + "[" + i + "]", value.get(i), before, Subschemas.items(schema), errors);
-      }
-    } else if (schema.xKubernetesEmbeddedResource()) {
-      Embedded.check(prefix, value, errors, release);
+    extension.check(path, value, schema);
+    for (int i = 0; value.isArray() && i < value.size(); i++) {
+      var before = Correlation.counterpart(value.get(i), old, schema);
+      walk(path + "[" + i + "]", value.get(i), before, Subschemas.items(schema), errors, extension);
     }
+    var prefix = path.isEmpty() ? "" : path + ".";
     value.forEachEntry((name, member) -> {
       var property = schema.properties().getOrZero(name);
-      extensions(property.isPresent() ? prefix + name : path + "[" + name + "]", member, old.path(name),
-          property.isPresent() ? property : Subschemas.values(schema), errors);
+      walk(property.isPresent() ? prefix + name : path + "[" + name + "]", member, old.path(name),
+          property.isPresent() ? property : Subschemas.values(schema), errors, extension);
     });
   }
 
@@ -71,7 +111,7 @@ public final class SchemaCheck {
 
   private List<FieldError> errors(String path, JsonNode value, JsonNode old, JSONSchemaProps schema) {
     var errors = new ArrayList<FieldError>();
-    if (Trees.same(value, old)) {
+    if (Correlation.isUnchanged(value, old, schema)) {
       return errors;
     }
     if (!value.isNull() || !schema.nullable()) {
@@ -114,7 +154,7 @@ public final class SchemaCheck {
     Sizes.items(path, list.size(), schema, errors);
     var inner = Subschemas.items(schema);
     for (int i = 0; inner.isPresent() && i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
-      var before = ObjectRules.counterpart(list.get(i), old, schema);
+      var before = Correlation.counterpart(list.get(i), old, schema);
       errors.addAll(errors(path + "[" + i + "]", list.get(i), before, inner));
     }
   }

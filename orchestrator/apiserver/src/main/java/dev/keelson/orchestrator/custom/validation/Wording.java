@@ -33,6 +33,12 @@ final class Wording {
         error.body().replaceFirst("\"[^\"]*\"", Matcher.quoteReplacement(value.toString())));
   }
 
+  /** An error of the status, which was validated without the rest of its object. */
+  static FieldError inStatus(FieldError error) {
+    var path = error.path().isEmpty() || error.path().equals(NOWHERE) ? "status" : "status." + error.path();
+    return new FieldError(path, error.reason(), error.body());
+  }
+
   private static String plain(JsonNode value) {
     return value.isTextual() ? value.textValue() : value.toString();
   }

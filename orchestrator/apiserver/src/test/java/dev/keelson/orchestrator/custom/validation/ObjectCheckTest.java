@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,62 @@ final class ObjectCheckTest {
   void the_largest_integer_cannot_be_rounded_up_in_an_update() {
     var check = new ObjectCheck(JSONSchemaProps.of(Yaml.node("{type: integer}")), Release.LATEST);
     assertEquals(1, check.errors(DoubleNode.valueOf(0x1p63), LongNode.valueOf(Long.MAX_VALUE)).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      [{k: 2, v: 2}, {k: 1, v: 1}] | ``
+      [{k: 2, v: 3}, {k: 1, v: 1}] | a <nil>
+      [{k: 1, v: 1}, {k: 1, v: 1}] | a a[1] <nil>
+      """)
+  void the_order_of_a_list_with_keys_is_no_change(String list, String fields) {
+    var schema = "{properties: {a: {type: array, maxItems: 1, x-kubernetes-list-type: map,"
+        + " x-kubernetes-list-map-keys: [k], x-kubernetes-validations: [{rule: 'self.size() < 2'}]}}}";
+    assertEquals(fields, updated(schema, "{a: " + list + "}", "{a: [{k: 1, v: 1}, {k: 2, v: 2}]}"));
+  }
+
+  @Test
+  void list_types_bind_only_an_object_that_has_kept_them() {
+    var schema = "{properties: {a: {x-kubernetes-list-type: set}, b: {x-kubernetes-list-type: set}}}";
+    assertEquals("", updated(schema, "{a: [1, 1, 2], b: [3, 3]}", "{a: [1, 1], b: [3]}"));
+    assertEquals("b[1]", updated(schema, "{a: [1], b: [3, 3]}", "{a: [1], b: [3]}"));
+  }
+
+  @Test
+  void the_version_and_kind_are_checked_although_they_never_change() {
+    var schema = "{properties: {apiVersion: {pattern: v1}, kind: {pattern: K}, a: {pattern: c}}}";
+    var object = "{apiVersion: g/v2, kind: L, a: b}";
+    assertEquals("apiVersion kind", updated(schema, object, object));
+  }
+
+  @Test
+  void errors_of_a_status_have_relative_paths_in_their_messages() {
+    var check = check("{required: [spec], properties: {status: {minProperties: 2, properties: {a: {maximum: 1}}}}}");
+    assertEquals(List.of("status: Invalid value: 1:  in body should have at least 2 properties",
+        "status.a: Invalid value: 2: a in body should be less than or equal to 1"),
+        texts(check.statusErrors(Yaml.node("{status: {a: 2}}"), Yaml.node("{}"))));
+  }
+
+  @Test
+  void a_broken_rule_shows_only_a_scalar() {
+    var rules = "x-kubernetes-validations: [{rule: 'false', message: never}]";
+    var check = check("{properties: {a: {type: object, %1$s, properties: {b: {type: integer, %1$s}}}}}"
+        .formatted(rules));
+    assertEquals(List.of("a: Invalid value: never", "a.b: Invalid value: 2: never"),
+        texts(check.errors(Yaml.node("{a: {b: 2}}"), MissingNode.getInstance())));
+  }
+
+  private static ObjectCheck check(String schema) {
+    return new ObjectCheck(JSONSchemaProps.of(Yaml.node(schema)), Release.LATEST);
+  }
+
+  private static List<String> texts(List<FieldError> errors) {
+    return errors.stream().map(FieldError::text).toList();
+  }
+
+  private static String updated(String schema, String object, String old) {
+    return check(schema).errors(Yaml.node(object), Yaml.node(old)).stream().map(FieldError::path)
+        .collect(Collectors.joining(" "));
   }
 
   /** The fields that the errors name, for an object with one field. */
