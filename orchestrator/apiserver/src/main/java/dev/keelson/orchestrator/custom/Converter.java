@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Custom;
@@ -17,6 +18,8 @@ import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -28,6 +31,10 @@ public final class Converter {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   /** What such a server may change of metadata. */
   private static final List<String> FREE = List.of(ObjectMeta.LABELS_FIELD, ObjectMeta.ANNOTATIONS_FIELD);
+
+  private static final List<Map.Entry<String, Function<ApiObject, String>>> IDENTITY = List.of(
+      Map.entry("kind", ApiObject::kind), Map.entry("name", ApiObject::name),
+      Map.entry("namespace", ApiObject::namespace), Map.entry("UID", ApiObject::uid));
 
   private final Caller caller;
   private final Supplier<String> ids;
@@ -77,6 +84,10 @@ public final class Converter {
     try {
       var response = ConversionReview.of(caller.call(client, review.json(), LIMIT)).response();
       var result = response.result();
+      if (version.equals("v1") && response.hasUid() && !response.uid().equals(review.request().uid())) {
+        throw new CallFailed("expected response.uid=%s, got %s".formatted(
+            GoQuote.quote(review.request().uid()), GoQuote.quote(response.uid())));
+      }
       if (!result.status().equals("Success")) {
         throw new CallFailed(result.hasMessage() ? result.message() : "no reason was given");
       }
@@ -91,16 +102,29 @@ public final class Converter {
   private static List<ObjectNode> checked(List<ObjectNode> objects, JsonNode answers, String apiVersion)
       throws CallFailed {
     if (answers.size() != objects.size()) {
-      throw new CallFailed("expected " + objects.size() + " converted objects, got " + answers.size());
+      throw new CallFailed("returned " + answers.size() + " objects, expected " + objects.size());
     }
     var converted = new ArrayList<ObjectNode>();
     for (int i = 0; i < objects.size(); i++) {
       if (!(answers.get(i) instanceof ObjectNode answer) || !isIn(answer, apiVersion)) {
         throw new CallFailed("the converted object at index " + i + " is not in version " + apiVersion);
       }
+      checkIdentity(ApiObject.of(objects.get(i)), ApiObject.of(answer), i);
       converted.add(withMetadataOf(objects.get(i), answer));
     }
     return converted;
+  }
+
+  /** A webhook that mixes up its objects would otherwise give one the content of another. */
+  private static void checkIdentity(ApiObject object, ApiObject answer, int index) throws CallFailed {
+    for (var part : IDENTITY) {
+      var sent = part.getValue().apply(object);
+      var returned = part.getValue().apply(answer);
+      if (!sent.equals(returned)) {
+        throw new CallFailed("the converted object at index %d must have the same %s: %s != %s"
+            .formatted(index, part.getKey(), sent, returned));
+      }
+    }
   }
 
   private static ObjectNode withMetadataOf(ObjectNode object, ObjectNode answer) {

@@ -77,6 +77,7 @@ public final class CustomKinds implements Kinds {
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
     var errors = new ArrayList<>(Rules.of(Release.LATEST).create(RULES, resource.namespaced(), object));
     errors.addAll(check(resource).errors(object, MissingNode.getInstance()));
+    errors.addAll(scaleErrors(resource, object, MissingNode.getInstance()));
     return errors;
   }
 
@@ -85,7 +86,17 @@ public final class CustomKinds implements Kinds {
     var errors = new ArrayList<>(Rules.of(Release.LATEST).update(RULES, object, old));
     var check = check(resource);
     errors.addAll(subresource.equals("status") ? check.statusErrors(object, old) : check.errors(object, old));
+    errors.addAll(scaleErrors(resource, object, old));
     return errors;
+  }
+
+  /** An object may have got its values before the definition had the subresource, and must stay updatable. */
+  private static List<FieldError> scaleErrors(Resource resource, JsonNode object, JsonNode old) {
+    if (!resource.has("scale")) {
+      return List.of();
+    }
+    var paths = new ScalePaths(custom(resource).scale());
+    return paths.errors(object).stream().filter(error -> !paths.errors(old).contains(error)).toList();
   }
 
   @Override

@@ -15,10 +15,13 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionN
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads a CustomResourceDefinition. */
 public final class Definition {
@@ -37,24 +40,42 @@ public final class Definition {
 
   /** A resource for each version, also those that are not served; the preferred version first. */
   public static List<Resource> resources(CustomResourceDefinition definition, Schema schema) {
-    return definition.spec().versions().stream()
+    var byApiVersion = new HashMap<String, Resource>();
+    var resources = definition.spec().versions().stream()
         .sorted(Comparator.comparing(CustomResourceDefinitionVersion::name, VersionOrder.PREFERRED))
-        .map(version -> resource(definition, version, schema)).toList();
+        .map(version -> resource(definition, withWarning(definition, version), schema, byApiVersion)).toList();
+    resources.forEach(resource -> byApiVersion.put(resource.version().toString(), resource));
+    return resources;
   }
 
-  private static Resource resource(
-      CustomResourceDefinition definition, CustomResourceDefinitionVersion version, Schema schema) {
+  /** The default warning recommends the best later version that is served and not deprecated. */
+  private static CustomResourceDefinitionVersion withWarning(
+      CustomResourceDefinition definition, CustomResourceDefinitionVersion version) {
+    if (!version.deprecated() || version.deprecationWarning().isPresent()) {
+      return version;
+    }
+    var spec = definition.spec();
+    UnaryOperator<String> shown = name -> spec.group() + "/" + name + " " + spec.names().kind();
+    var advice = spec.versions().stream().filter(other -> other.served() && !other.deprecated())
+        .map(CustomResourceDefinitionVersion::name).min(VersionOrder.PREFERRED)
+        .filter(best -> VersionOrder.PREFERRED.compare(best, version.name()) < 0)
+        .map(best -> "; use " + shown.apply(best)).orElse("");
+    return version.shallowCopy().setDeprecationWarning(shown.apply(version.name()) + " is deprecated" + advice);
+  }
+
+  private static Resource resource(CustomResourceDefinition definition, CustomResourceDefinitionVersion version,
+      Schema schema, Map<String, Resource> versions) {
     var spec = definition.spec();
     var names = names(definition.status().acceptedNames());
     var groupVersion = new GroupVersion(spec.group(), version.name());
     var custom = new Custom(version, spec.conversion(),
-        definition.status().acceptedNames().listKind(), definition.isDeleting());
+        definition.status().acceptedNames().listKind(), definition.isDeleting(), versions);
     // Hundreds of definitions may be there for a few objects, and each can have thousands of fields.
     var form = new Remade<>(
         () -> new CustomShapes(schema, groupVersion.toString()).kind(names.kind(), custom.schema().json()));
     var place = new Place(spec.scope().equals("Namespaced"), groupVersion.group() + "/" + names.plural());
     return new Resource(groupVersion, names, place, EnumSet.allOf(Verb.class),
-        version.subresources().json().propertyStream().map(Map.Entry::getKey).sorted().toList(),
+        Stream.of("status", "scale").filter(version.subresources().json()::has).toList(),
         Set.of(Trait.GENERATION, Trait.STRICT), form, Optional.of(custom));
   }
 

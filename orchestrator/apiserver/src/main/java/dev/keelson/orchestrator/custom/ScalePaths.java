@@ -2,8 +2,11 @@ package dev.keelson.orchestrator.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceSubresourceScale;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The paths of the scale's values in a custom resource, such as {@code .spec.replicas}. */
 public final class ScalePaths {
@@ -27,6 +30,37 @@ public final class ScalePaths {
 
   public long desired(ObjectNode object) {
     return at(object, scale.specReplicasPath()).asLong();
+  }
+
+  public boolean hasDesired(ObjectNode object) {
+    return !at(object, scale.specReplicasPath()).isMissingNode();
+  }
+
+  public String desiredPath() {
+    return scale.specReplicasPath();
+  }
+
+  /** The values that a Scale cannot hold. */
+  List<FieldError> errors(JsonNode object) {
+    var selector = scale.labelSelectorPath().filter(path -> !at(object, path).isMissingNode())
+        .filter(path -> !at(object, path).isTextual()).map(path -> FieldError.invalid(path, "", "must be a string"));
+    return Stream.of(count(object, scale.specReplicasPath()), count(object, scale.statusReplicasPath()), selector)
+        .flatMap(Optional::stream).toList();
+  }
+
+  private static Optional<FieldError> count(JsonNode object, String path) {
+    var value = at(object, path);
+    if (value.isMissingNode()) {
+      return Optional.empty();
+    }
+    if (!value.canConvertToExactIntegral()) {
+      return Optional.of(FieldError.invalid(path, value, "must be an integer"));
+    }
+    if (value.doubleValue() < 0) {
+      return Optional.of(FieldError.invalid(path, value, "should be a non-negative integer"));
+    }
+    return value.canConvertToInt() ? Optional.empty()
+        : Optional.of(FieldError.invalid(path, value, "should be less than or equal to " + Integer.MAX_VALUE));
   }
 
   public long current(ObjectNode object) {

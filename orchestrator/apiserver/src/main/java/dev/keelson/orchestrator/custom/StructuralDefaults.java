@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.custom.validation.Subschemas;
+import dev.keelson.orchestrator.schema.Schema;
+import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 
 /** Sets the schema's defaults for fields that are absent, or null where null is not allowed. */
@@ -11,8 +13,11 @@ public final class StructuralDefaults {
   /** As many as a request may have. A default is repeated for every item of a list, and may contain lists itself. */
   public static final int BYTES_MAX = 3 << 20;
 
+  private static final StructShape METADATA = Schema.load().type("meta/v1", "ObjectMeta").orElseThrow();
+
   private final boolean dropsNulls;
   private long added;
+  private boolean dropped;
 
   private StructuralDefaults(boolean dropsNulls) {
     this.dropsNulls = dropsNulls;
@@ -28,6 +33,13 @@ public final class StructuralDefaults {
     var defaults = new StructuralDefaults(dropsNulls);
     defaults.visit(value, schema);
     return defaults.added <= BYTES_MAX;
+  }
+
+  /** For a stored object, which stays readable however large the defaults are. Returns whether it has changed. */
+  static boolean renew(JsonNode value, JSONSchemaProps schema) {
+    var defaults = new StructuralDefaults(true);
+    defaults.visit(value, schema);
+    return defaults.added > 0 || defaults.dropped;
   }
 
   private void visit(JsonNode value, JSONSchemaProps schema) {
@@ -60,10 +72,14 @@ public final class StructuralDefaults {
 
   private void members(ObjectNode object, JSONSchemaProps schema) {
     schema.properties().forEach((name, property) -> fill(object, name, property));
+    // A default may have unknown fields there, which decoding prunes from what clients send.
+    if (added > 0 && schema.xKubernetesEmbeddedResource() && object.path("metadata") instanceof ObjectNode metadata) {
+      metadata.properties().removeIf(member -> METADATA.position(member.getKey()) < 0);
+    }
     var values = Subschemas.values(schema);
     if (values.isPresent()) {
       if (dropsNull(values) && !hasDefault(values)) {
-        object.removeIf(value -> isNoValue(value, values));
+        dropped |= object.properties().removeIf(member -> isNoValue(member.getValue(), values));
       }
       for (var member : object.properties()) {
         if (isNoValue(member.getValue(), values) && hasDefault(values) && added <= BYTES_MAX) {
@@ -82,7 +98,7 @@ public final class StructuralDefaults {
       added += name.length();
       object.set(name, copy(initial));
     } else if (lacking && dropsNull(schema)) {
-      object.remove(name);
+      dropped |= object.remove(name) != null;
     }
     visit(object.path(name), schema);
   }
@@ -103,13 +119,6 @@ public final class StructuralDefaults {
 
   private static boolean isNoValue(JsonNode value, JSONSchemaProps schema) {
     return value.isNull() && !schema.nullable();
-  }
-
-  /** Whether a schema fills in anything at all. */
-  public static boolean any(JSONSchemaProps schema) {
-    return schema.isPresent() && (hasDefault(schema)
-        || schema.properties().values().stream().anyMatch(StructuralDefaults::any)
-        || any(Subschemas.items(schema)) || any(Subschemas.values(schema)));
   }
 
   /** A default of null counts too. */

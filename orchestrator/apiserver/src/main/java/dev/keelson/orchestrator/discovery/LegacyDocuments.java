@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.discovery;
 
 import dev.keelson.base.Sha256;
+import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
@@ -62,12 +63,13 @@ final class LegacyDocuments {
     return document;
   }
 
-  private static APIResource describe(Resource resource) {
+  private APIResource describe(Resource resource) {
     var names = resource.names();
+    var stored = resource.isCustom() ? registry.stored(resource) : resource;
     return APIResource.empty().setName(names.plural()).setSingularName(names.singular())
         .setNamespaced(resource.namespaced()).setKind(names.kind()).setVerbs(verbs(resource))
         .setShortNames(names.shortNames()).setCategories(names.categories())
-        .setStorageVersionHash(resource.isStored() ? hash(resource) : "").omitEmpty();
+        .setStorageVersionHash(resource.isStored() ? hash(stored) : "").omitEmpty();
   }
 
   private static APIResource describe(Resource parent, String name) {
@@ -81,6 +83,11 @@ final class LegacyDocuments {
   }
 
   static List<String> verbs(Resource resource) {
+    if (resource.isCustom()) {
+      return resource.custom().filter(Custom::isEnding).isPresent()
+          ? List.of("delete", "deletecollection", "get", "list", "watch")
+          : List.of("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch");
+    }
     return Stream.of(Verb.values()).filter(resource.verbs()::contains).map(Verb::text).toList();
   }
 

@@ -5,10 +5,6 @@ import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.Writer;
-import dev.keelson.orchestrator.resource.Custom;
-import dev.keelson.orchestrator.status.Details;
-import dev.keelson.orchestrator.status.Reason;
-import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.verb.Creation;
 import dev.keelson.orchestrator.verb.Kinds;
 
@@ -31,11 +27,6 @@ final class CreateEndpoint implements Endpoint {
     var resource = served.resource();
     var options = Writer.options(call, "CreateOptions");
     served.warn(call);
-    if (resource.custom().filter(Custom::isEnding).isPresent()) {
-      throw new Refusal(Reason.METHOD_NOT_ALLOWED,
-          "create not allowed while custom resource definition is terminating",
-          Details.of("", resource.group(), resource.plural()));
-    }
     var object = bodies.read(call, BodyReader.target(resource), options.validation());
     Writer.checkPlace(call, served, object);
     var desired = served.toDecided(object);

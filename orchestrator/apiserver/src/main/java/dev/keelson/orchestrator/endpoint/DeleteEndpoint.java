@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.codec.Target;
+import dev.keelson.orchestrator.custom.Definition;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
@@ -11,6 +12,7 @@ import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.verb.DeleteRequest;
 import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
@@ -22,12 +24,15 @@ final class DeleteEndpoint implements Endpoint {
   private final StructShape optionsShape;
   private final Deletion deletion;
   private final Presenter presenter;
+  private final Endpoints.Catalog catalog;
 
-  DeleteEndpoint(BodyReader bodies, StructShape optionsShape, Deletion deletion, Presenter presenter) {
+  DeleteEndpoint(
+      BodyReader bodies, StructShape optionsShape, Deletion deletion, Presenter presenter, Endpoints.Catalog catalog) {
     this.bodies = bodies;
     this.optionsShape = optionsShape;
     this.deletion = deletion;
     this.presenter = presenter;
+    this.catalog = catalog;
   }
 
   @Override
@@ -42,6 +47,11 @@ final class DeleteEndpoint implements Endpoint {
     }
     var outcome = deletion.delete(write, served.objects(), options);
     var object = outcome.object();
+    if (!options.dryRun() && served.resource().qualified().equals(Definition.PLURAL + "." + Definition.GROUP)) {
+      // Otherwise the client's next request could still create an object of the kind.
+      var definition = CustomResourceDefinition.of(object);
+      catalog.awaitEnding(definition.spec().group(), definition.status().acceptedNames().plural());
+    }
     if (outcome.gone() && !isShownWhenGone(served)) {
       call.reply(200, StatusJson.deleted(served.resource(), Metadata.name(object), Metadata.uid(object)));
     } else {

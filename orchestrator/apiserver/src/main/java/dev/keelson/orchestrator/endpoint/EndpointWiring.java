@@ -128,7 +128,7 @@ public final class EndpointWiring {
     var patch = new PatchEndpoint(
         new Patches(codec, kinds), new Applies(codec, kinds, ownership), update, presenter,
         creationRight);
-    var delete = new DeleteEndpoint(bodies, shape("meta/v1", "DeleteOptions"), deletion, presenter);
+    var delete = new DeleteEndpoint(bodies, shape("meta/v1", "DeleteOptions"), deletion, presenter, catalog);
     endpoints.put("", Map.of(
         "create", new CreateEndpoint(bodies, kinds, creation, presenter),
         "get", get,

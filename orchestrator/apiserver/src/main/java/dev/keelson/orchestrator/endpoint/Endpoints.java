@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.endpoint;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
+import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Set;
 public final class Endpoints {
   private static final String MAIN = "";
   private static final Set<String> ONE_BY_ONE = Set.of("update", "patch");
+  private static final Set<String> ACROSS_NAMESPACES = Set.of("list", "watch");
 
   private final Catalog catalog;
   private final Map<String, Map<String, Endpoint>> bySubresource;
@@ -28,6 +30,9 @@ public final class Endpoints {
 
     /** The row in whose version a built-in resource is stored. */
     Optional<Served> stored(String group, String plural);
+
+    /** Waits briefly until this server creates no more objects of a definition whose deletion has begun. */
+    void awaitEnding(String group, String plural);
   }
 
   /**
@@ -57,6 +62,9 @@ public final class Endpoints {
     var served = catalog.find(call).orElseThrow(Refusals::noSuchResource);
     var target = call.target();
     var sub = target.subresource();
+    if (served.resource().isCustom()) {
+      checkCustom(call, served);
+    }
     if (!sub.isEmpty() && !served.resource().has(sub)) {
       throw Refusals.noSuchResource();
     }
@@ -80,6 +88,20 @@ public final class Endpoints {
     }
     return target.namespace().isEmpty()
         || (resource.qualified().equals("namespaces") && target.namespace().equals(target.name()));
+  }
+
+  /** Kubernetes routes the requests for custom resources with a handler of their own, which has other errors. */
+  private static void checkCustom(ApiCall call, Served served) {
+    var resource = served.resource();
+    var target = call.target();
+    boolean everywhere = resource.namespaced() && target.namespace().isEmpty();
+    if (!isInScope(resource, target) || (everywhere && !ACROSS_NAMESPACES.contains(call.info().verb()))) {
+      throw Refusals.noSuchResource();
+    }
+    resource.custom().flatMap(Custom::deprecation).ifPresent(call::warn);
+    if (!target.subresource().isEmpty() && !resource.has(target.subresource())) {
+      throw served.notFound(target.name());
+    }
   }
 
   /** Objects are created in a collection, and changed one by one. */

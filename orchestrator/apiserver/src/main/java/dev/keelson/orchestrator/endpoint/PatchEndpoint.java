@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** PATCH of an object or one of its subresources, with each of the four patch types. */
 final class PatchEndpoint implements Endpoint {
   static final String APPLY = "application/apply-patch+yaml";
-  static final List<String> ACCEPTED =
+  private static final List<String> ACCEPTED =
       Stream.concat(PatchType.mediaTypes().stream(), Stream.of(APPLY)).toList();
 
   /** Custom resource definitions do not contain what a strategic merge needs. */
@@ -45,10 +45,7 @@ final class PatchEndpoint implements Endpoint {
     var options = Writer.options(call, "PatchOptions");
     boolean apply = call.contentType().equals(APPLY);
     var type = PatchType.of(call.contentType());
-    var accepted = served.resource().isCustom() ? ACCEPTED_OF_CUSTOM : ACCEPTED;
-    if (!accepted.contains(call.contentType())) {
-      throw Refusals.unsupportedMediaType(accepted);
-    }
+    checkType(call, served);
     check(call, apply);
     served.warn(call);
     var write = Writer.write(call, served, options);
@@ -58,6 +55,13 @@ final class PatchEndpoint implements Endpoint {
     var outcome = update.update(
         write, served.objects(), change, apply ? creationRight.of(call) : Upsert.NEVER);
     presenter.one(call, served, outcome.created() ? 201 : 200, outcome.object());
+  }
+
+  static void checkType(ApiCall call, Served served) {
+    var accepted = served.resource().isCustom() ? ACCEPTED_OF_CUSTOM : ACCEPTED;
+    if (!accepted.contains(call.contentType())) {
+      throw Refusals.unsupportedMediaType(accepted);
+    }
   }
 
   static void check(ApiCall call, boolean apply) {

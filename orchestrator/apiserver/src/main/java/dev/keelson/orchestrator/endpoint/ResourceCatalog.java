@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.endpoint;
 
+import static java.util.function.Predicate.not;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Forms;
 import dev.keelson.orchestrator.cache.WatchCache;
@@ -7,16 +9,20 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.registry.ChangeLog;
+import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -24,13 +30,19 @@ import java.util.concurrent.atomic.AtomicReference;
  * custom resources; any thread may read.
  */
 public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoCloseable {
+  private static final Duration ENDING_WAIT_MAX = Duration.ofSeconds(2);
+
   private final ObjectStore store;
   private final ChangeLog log;
   private final InstantSource clock;
   private final AtomicReference<Shelf> shelf;
 
   /** A snapshot of the served resources. */
-  record Shelf(Registry registry, Map<Resource, Served> served) {}
+  record Shelf(Registry registry, Map<Resource, Served> served, CountDownLatch replaced) {
+    Shelf(Registry registry, Map<Resource, Served> served) {
+      this(registry, served, new CountDownLatch(1));
+    }
+  }
 
   public ResourceCatalog(Registry registry, ObjectStore store, ChangeLog log, InstantSource clock) {
     this.store = store;
@@ -55,9 +67,24 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
     var now = new ResourceStores(store, log, clock, Optional.of(converter))
         .of(before.registry().withCustom(custom), before.served());
     shelf.set(now);
+    before.replaced().countDown();
     var gone = caches(before);
     gone.removeAll(caches(now));
     gone.forEach(WatchCache::close);
+  }
+
+  @Override
+  public void awaitEnding(String group, String plural) {
+    var deadline = clock.instant().plus(ENDING_WAIT_MAX);
+    try {
+      var now = shelf.get();
+      while (now.registry().stored(group, plural).flatMap(Resource::custom).filter(not(Custom::isEnding)).isPresent()
+          && now.replaced().await(Duration.between(clock.instant(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
+        now = shelf.get();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static Set<WatchCache> caches(Shelf shelf) {

@@ -47,11 +47,8 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
 
   /** Another version of what is stored. */
   private Served other(Resource resource, Served owner) {
-    var other = served(resource, owner.stored(), owner.objects(), owner.cache());
-    return resource.isCustom()
-        ? new Served(resource, owner.stored(), other.versions(),
-            new VersionedObjects(owner.objects(), other.versions()), owner.cache())
-        : other;
+    return served(resource, owner.stored(),
+        owner.objects() instanceof VersionedObjects custom ? custom.stored() : owner.objects(), owner.cache());
   }
 
   private static Optional<Served> kept(Map<Resource, Served> before, Resource resource, Resource stored) {
@@ -64,17 +61,18 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
   }
 
   private Served served(Resource resource, Resource stored, ObjectRegistry objects, WatchCache cache) {
-    var versions = resource.isCustom()
-        ? Versions.custom(resource, stored, converter.orElseThrow())
-        : Versions.builtIn(resource, stored);
-    return new Served(resource, stored, versions, objects, cache);
+    if (!(objects instanceof CustomObjects custom)) {
+      return new Served(resource, stored, Versions.builtIn(resource, stored), objects, cache);
+    }
+    var versions = Versions.custom(resource, stored, converter.orElseThrow());
+    return new Served(resource, stored, versions, new VersionedObjects(custom, versions), cache);
   }
 
   /** The cache has custom resources with their defaults, and so not as they are stored. */
   private ObjectRegistry objects(Resource stored, WatchCache cache) {
     var objects = new StoredObjects(store, stored, log);
     return stored.isCustom()
-        ? new CustomObjects(objects, stored, converter.orElseThrow())
+        ? new CustomObjects(objects, stored)
         : new CachedObjects(objects, stored, cache);
   }
 

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.endpoint;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.apply.ManagedFields;
 import dev.keelson.orchestrator.apply.ScaleManagers;
 import dev.keelson.orchestrator.call.ApiCall;
@@ -37,6 +38,9 @@ import java.util.function.UnaryOperator;
 
 /** The subresource scale: GET, PUT and PATCH of a Scale, which is a view of the object. */
 final class ScaleEndpoint {
+  /** Stands for the replicas of a custom resource that has none, so that a patch cannot set them to 0 by omission. */
+  private static final int UNSET = Integer.MIN_VALUE;
+
   private final BodyReader bodies;
   private final Codec codec;
   private final Target target;
@@ -55,7 +59,11 @@ final class ScaleEndpoint {
   }
 
   void get(ApiCall call, Served served) {
-    var scale = shown(served, served.find(call.target().namespace(), call.target().name()));
+    var object = served.find(call.target().namespace(), call.target().name());
+    missingReplicas(served, object).ifPresent(path -> {
+      throw Refusals.internal("the spec replicas field " + GoQuote.quote(path) + " does not exist");
+    });
+    var scale = shown(served, object);
     call.reply(200, Acceptance.ofBuiltIn(call.http()).form() == Form.TABLE
         ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), Include.METADATA, clock.instant())
         : scale);
@@ -70,12 +78,12 @@ final class ScaleEndpoint {
 
   void patch(ApiCall call, Served served) {
     var options = Writer.options(call, "PatchOptions");
+    PatchEndpoint.checkType(call, served);
     if (call.contentType().equals(PatchEndpoint.APPLY)) {
       apply(call, served, options);
       return;
     }
-    var type = PatchType.of(call.contentType())
-        .orElseThrow(() -> Refusals.unsupportedMediaType(PatchEndpoint.ACCEPTED));
+    var type = PatchType.of(call.contentType()).orElseThrow();
     var document = Codec.parse(call.http().body(), Format.JSON).root();
     change(call, served, options, true, old -> {
       var patched = type.apply(old.deepCopy(), document, target.shape());
@@ -110,8 +118,13 @@ final class ScaleEndpoint {
     Change change = stored -> {
       var object = stored.orElseThrow().deepCopy();
       var before = shown(served, object);
+      var missing = missingReplicas(served, object);
+      missing.ifPresent(_ -> Scale.of(before).editSpec().setReplicas(UNSET));
       managers.toScale(object, before);
       var scale = scaling.apply(before);
+      if (missing.isPresent() && Scale.of(scale).spec().replicas() == UNSET) {
+        throw Refusals.badRequest("the spec replicas field " + GoQuote.quote(missing.get()) + " cannot be empty");
+      }
       if (!patched) {
         UpdateChecks.uidPrecondition(write, scale, object);
       }
@@ -147,6 +160,11 @@ final class ScaleEndpoint {
   private static ObjectNode applied(Served served, ApiObject object, Scale scale) {
     return paths(served).map(paths -> Scaling.applied(object, scale, paths::scale))
         .orElseGet(() -> Scaling.applied(object, scale)).tree();
+  }
+
+  /** The path of the replicas, if a custom resource has no value there. */
+  private static Optional<String> missingReplicas(Served served, ObjectNode object) {
+    return paths(served).filter(paths -> !paths.hasDesired(object)).map(ScalePaths::desiredPath);
   }
 
   private static Optional<ScalePaths> paths(Served served) {

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Selections;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.flow.WatchStart;
+import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Acceptance.Form;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -49,7 +50,7 @@ final class WatchEndpoint implements Endpoint {
   }
 
   private void stream(ApiCall call, Served served) throws InterruptedException {
-    var acceptance = served.acceptance(call);
+    var acceptance = served.resource().isCustom() ? Acceptance.ofCustomWatch(call.http()) : served.acceptance(call);
     var form = EventForm.of(acceptance, served);
     var query = ListOptions.watch(call.query(), random);
     try (var watch = served.cache().watch(query, Selections.of(call, served))) {

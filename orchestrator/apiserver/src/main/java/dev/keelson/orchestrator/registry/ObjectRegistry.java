@@ -60,6 +60,11 @@ public interface ObjectRegistry {
     return remove(old, Author.SERVER);
   }
 
+  /** What a write of the object would return, for dry runs. May change the object. */
+  default ObjectNode preview(ObjectNode object) {
+    return object;
+  }
+
   /** Whether it is stored in a form of before, so that writing it again without a change renews it. */
   default boolean isStale(ObjectNode old) {
     return false;

@@ -69,6 +69,17 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   /**
+   * The same for a watch of a custom type, whose events have no YAML.
+   *
+   * @throws dev.keelson.orchestrator.status.Refusal 406
+   */
+  public static Acceptance ofCustomWatch(HttpCall call) {
+    return find(call, offer -> offer.encoding() == Encoding.JSON
+        || (offer.encoding() == Encoding.PROTOBUF && offer.form() == Form.METADATA))
+        .orElseThrow(() -> Refusals.notAcceptable(List.of(JSON + WATCH, PROTOBUF + WATCH)));
+  }
+
+  /**
    * The same for what has no metadata, and so no other form than its own.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 406
@@ -79,7 +90,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
 
   /** For errors, which are always sent. */
   public static Acceptance ofError(HttpCall call) {
-    return find(call, offer -> offer.encoding() != Encoding.YAML)
+    return find(call, _ -> true)
         .map(offer -> new Acceptance(offer.encoding(), Form.WHOLE, offer.pretty()))
         .orElseGet(() -> new Acceptance(Encoding.JSON, Form.WHOLE, isPretty(call)));
   }

@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceSubresource
 import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 import dev.keelson.orchestrator.types.apiextensions.v1.SelectableField;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,7 @@ public final class Custom {
   private final CustomResourceConversion conversion;
   private final String listKind;
   private final boolean ending;
+  private final Map<String, Resource> versions;
 
   /** Kinds in use need it for each object. */
   private final Remade<JsonNode> form;
@@ -30,9 +32,10 @@ public final class Custom {
    * @param version as in {@code spec.versions}
    * @param conversion between this version and the others
    * @param ending whether the definition is being deleted: then objects can be deleted, but not created
+   * @param versions all of the definition by their apiVersion; may be filled later, before the first use
    */
-  public Custom(
-      CustomResourceDefinitionVersion version, CustomResourceConversion conversion, String listKind, boolean ending) {
+  public Custom(CustomResourceDefinitionVersion version, CustomResourceConversion conversion, String listKind,
+      boolean ending, Map<String, Resource> versions) {
     this.version = version.shallowCopy().removeSchema();
     var packed = PackedJson.of(version.schema().openAPIV3Schema().json());
     this.schema = packed;
@@ -40,6 +43,7 @@ public final class Custom {
     this.conversion = conversion;
     this.listKind = listKind;
     this.ending = ending;
+    this.versions = versions;
   }
 
   public boolean isServed() {
@@ -53,6 +57,11 @@ public final class Custom {
 
   public boolean isEnding() {
     return ending;
+  }
+
+  /** Any version of the same definition, served or not. */
+  public Optional<Resource> version(String apiVersion) {
+    return Optional.ofNullable(versions.get(apiVersion));
   }
 
   /** How objects get from one version to another. */
@@ -93,8 +102,8 @@ public final class Custom {
     return version.selectableFields().stream().map(SelectableField::jsonPath).toList();
   }
 
-  /** The warning for a deprecated version; an empty text means the default one. */
+  /** The warning for a deprecated version. */
   public Optional<String> deprecation() {
-    return version.deprecated() ? Optional.of(version.deprecationWarning().orElse("")) : Optional.empty();
+    return version.deprecated() ? version.deprecationWarning() : Optional.empty();
   }
 }

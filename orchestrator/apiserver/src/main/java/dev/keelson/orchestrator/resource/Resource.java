@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /**
  * One version of a resource.
  *
- * @param subresources sorted
+ * @param subresources in the order of discovery
  * @param form what objects look like
  * @param custom empty for built-in resources
  */

@@ -7,7 +7,10 @@ import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.release.Release;
+import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
+import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -79,6 +82,9 @@ public final class Creation {
 
   private ObjectNode prepare(Write write, ObjectNode object, boolean accounted) {
     var resource = write.resource();
+    if (resource.custom().filter(Custom::isEnding).isPresent()) {
+      throw terminating(resource, Metadata.name(object));
+    }
     systemFields.begin(write, object);
     if (kinds.release().atLeast(Release.V1_33)) {
       OwnerReferences.deduplicate(object, false, write.warnings());
@@ -115,10 +121,16 @@ public final class Creation {
     return object;
   }
 
+  private Refusal terminating(Resource resource, String name) {
+    var why = "create not allowed while custom resource definition is terminating";
+    return kinds.release().atLeast(Release.V1_34) ? Refusals.forbidden(resource.group(), resource.plural(), name, why)
+        : new Refusal(Reason.METHOD_NOT_ALLOWED, why, Details.of("", resource.group(), resource.plural()));
+  }
+
   private static ObjectNode dry(Write write, ObjectRegistry objects, ObjectNode object) {
     if (objects.find(write.subject().namespace(), Metadata.name(object)).isPresent()) {
       throw Refusals.alreadyExists(write.resource().group(), write.resource().plural(), Metadata.name(object));
     }
-    return object;
+    return objects.preview(object);
   }
 }

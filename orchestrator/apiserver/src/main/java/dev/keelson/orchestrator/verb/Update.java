@@ -154,14 +154,16 @@ public final class Update {
   /** @return empty when another write came first */
   private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var object = prepare(write, change, old);
-    return Unchanged.is(write.resource().shape(), object, old) ? Optional.of(old)
-        : store(write, objects, object, old);
+    if (Unchanged.is(write.resource().shape(), object, old)) {
+      return Optional.of(write.dryRun() ? objects.preview(old) : old);
+    }
+    return store(write, objects, object, old);
   }
 
   private Optional<ObjectNode> store(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     if (write.dryRun()) {
       claims.update(write.resource(), object, old, true);
-      return Optional.of(object);
+      return Optional.of(objects.preview(object));
     }
     if (Deletion.isOver(object)) {
       var removed = objects.remove(old, write.author());

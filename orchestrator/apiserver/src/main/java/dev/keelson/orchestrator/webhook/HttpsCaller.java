@@ -153,7 +153,8 @@ public final class HttpsCaller implements Caller {
   private static JsonNode exchange(ClientConnection connection, ClientRequest request) throws IOException, CallFailed {
     var head = connection.send(request, Parsing.LENIENT);
     if (head.status() != 200) {
-      throw new CallFailed("failed to call webhook: the server responded with status " + head.status());
+      throw new CallFailed("failed to call webhook: the server responded with status " + head.status()
+          + (head.status() == 400 || head.status() == 422 ? ": the server rejected our request" : ""));
     }
     var body = connection.body(head).readNBytes(RESPONSE_BYTES_MAX + 1);
     if (body.length > RESPONSE_BYTES_MAX) {

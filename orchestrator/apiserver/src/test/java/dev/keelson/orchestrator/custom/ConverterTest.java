@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.custom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,13 +15,16 @@ import dev.keelson.orchestrator.webhook.Caller;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConverterTest {
   private static final JsonNode NAMES_ONLY = Yaml.node("{strategy: None}");
   private static final JsonNode WEBHOOK = Yaml.node("{strategy: Webhook, webhook: {clientConfig: {url: u}}}");
 
-  /** Doubles the size, and claims another name for the object. */
+  /** Doubles the size, and claims another generation for the object. */
   private static final Caller DOUBLING = (_, review, _) -> {
     var request = review.path("request");
     var answer = Yaml.object("{response: {result: {status: Success}}}");
@@ -28,7 +32,7 @@ final class ConverterTest {
     for (var object : request.path("objects")) {
       var other = object.<ObjectNode>deepCopy().put("apiVersion", request.path("desiredAPIVersion").asText());
       other.put("size", 2 * object.path("size").asInt());
-      other.withObjectProperty("metadata").put("name", "stolen").withObjectProperty("labels").put("new", "yes");
+      other.withObjectProperty("metadata").put("generation", 7).withObjectProperty("labels").put("new", "yes");
       converted.add(other);
     }
     return answer;
@@ -40,7 +44,7 @@ final class ConverterTest {
 
   private static List<ObjectNode> convert(JsonNode conversion, Caller caller, ObjectNode... objects) {
     var custom = new Custom(CustomResourceDefinitionVersion.of(Yaml.node("{name: v1}")),
-        CustomResourceConversion.of(conversion), "KList", false);
+        CustomResourceConversion.of(conversion), "KList", false, Map.of());
     return new Converter(caller, () -> "id").convert(custom, List.of(objects), "g/v2");
   }
 
@@ -70,6 +74,25 @@ final class ConverterTest {
     Caller stubborn = (_, _, _) -> Yaml.node("{response: {result: {status: Failure, message: no way}}}");
     assertEquals("Internal error occurred: conversion webhook for g/v1, Kind=K failed: no way",
         assertThrows(Refusal.class, () -> convert(WEBHOOK, stubborn, object("v1", 1))).text());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      /response/convertedObjects/0          | kind      | must have the same kind: K != x
+      /response/convertedObjects/0/metadata | name      | must have the same name: a != x
+      /response/convertedObjects/0/metadata | namespace | must have the same namespace:  != x
+      /response/convertedObjects/0/metadata | uid       | must have the same UID: u != x
+      /response                             | uid       | expected response.uid="id", got "x"
+      /response                             | convertedObjects | returned 0 objects, expected 1
+      """)
+  void a_response_for_another_object_or_request_is_refused(String parent, String field, String error) {
+    Caller confused = (client, review, limit) -> {
+      var answer = DOUBLING.call(client, review, limit);
+      answer.withObject(parent).put(field, "x");
+      return answer;
+    };
+    var text = assertThrows(Refusal.class, () -> convert(WEBHOOK, confused, object("v1", 1))).text();
+    assertTrue(text.endsWith(error), text);
   }
 
   @Test

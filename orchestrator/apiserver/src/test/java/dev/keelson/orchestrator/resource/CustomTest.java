@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceConversion;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What is kept of a definition's version. */
@@ -21,7 +22,8 @@ final class CustomTest {
   private static Custom custom(String schema) {
     var version = Yaml.object("{name: v1, served: true, schema: {}}");
     version.withObjectProperty("schema").set("openAPIV3Schema", Yaml.node(schema));
-    return new Custom(CustomResourceDefinitionVersion.of(version), CustomResourceConversion.ABSENT, "ThingList", false);
+    return new Custom(
+        CustomResourceDefinitionVersion.of(version), CustomResourceConversion.ABSENT, "ThingList", false, Map.of());
   }
 
   @Test

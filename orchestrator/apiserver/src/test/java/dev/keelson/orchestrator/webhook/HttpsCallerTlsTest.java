@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
@@ -62,7 +63,8 @@ final class HttpsCallerTlsTest {
             + exchange.getRequestHeaders().getFirst("Content-Type"));
         var body = exchange.getRequestBody().readAllBytes();
         exchange.getResponseHeaders().add("Location", "/");
-        exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/moved") ? 307 : 200, 0);
+        var status = Map.of("/moved", 307, "/rejecting", 422).getOrDefault(exchange.getRequestURI().getPath(), 200);
+        exchange.sendResponseHeaders(status, 0);
         exchange.getResponseBody().write(body);
       }
     }
@@ -134,6 +136,13 @@ final class HttpsCallerTlsTest {
           () -> server.callService(caBundle(identity(List.of("s.ns.svc"), List.of()))));
       assertThrows(CallFailed.class, () -> server.callService(""));
       assertEquals(List.of(), server.requests);
+    }
+  }
+
+  @Test
+  void a_webhook_that_cannot_read_the_review_has_rejected_it() throws Exception {
+    try (var server = new Server(List.of(), List.of(InetAddress.getLoopbackAddress()))) {
+      assertFails("status 422: the server rejected our request", () -> server.callUrl("/rejecting"));
     }
   }
 

@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.codec.error.GoText;
 import dev.keelson.orchestrator.schema.Schema;
+import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.ApiObject;
+import java.util.List;
 
 /** Checks that an object has the expected kind, with Kubernetes' error messages. */
 final class Identity {
@@ -25,8 +28,13 @@ final class Identity {
     if (apiVersion.indexOf('/') != apiVersion.lastIndexOf('/')) {
       throw unrecognized(target, "unexpected GroupVersion string: " + apiVersion, body);
     }
+    // Kubernetes requires the kind of every custom resource, but clients of earlier releases may rely on its default.
+    if (target.shape().isCustom() && !object.has("kind") && !object.has("metadata")) {
+      throw unrecognized(target, "Object 'Kind' is missing", body);
+    }
     if (!isWanted(kind, apiVersion, target)) {
-      throw otherKind(kind, apiVersion, target);
+      throw target.shape().isCustom() ? otherCustomKind(object, kind, apiVersion, target)
+          : otherKind(kind, apiVersion, target);
     }
     findings.error().ifPresent(error -> {
       throw unusable(kind, apiVersion, target, error);
@@ -46,11 +54,22 @@ final class Identity {
           GoQuote.quote(kind), GoQuote.quote(apiVersion), "k8s.io/kubernetes/pkg/api/legacyscheme/scheme.go:30"));
     }
     if (kind.equals(target.kind()) && group(apiVersion).equals(target.group())) {
-      return Refusals.badRequest("the API version in the data (%s) does not match the expected API version (%s)"
-          .formatted(apiVersion, target.apiVersion()));
+      return otherVersion(apiVersion, target);
     }
     return unusable(kind, apiVersion, target, "converting (%s.%s) to (%s.%s): unknown conversion"
         .formatted(version(apiVersion), kind, folder(target), target.kind()));
+  }
+
+  /** Kubernetes decodes any kind as a custom resource, and leaves the kind to validation. */
+  private static Refusal otherCustomKind(ObjectNode object, String kind, String apiVersion, Target target) {
+    return !apiVersion.equals(target.apiVersion()) ? otherVersion(apiVersion, target)
+        : Refusals.invalid(target.group(), kind, ApiObject.of(object).name(),
+            List.of(FieldError.invalid("kind", kind, "must be " + target.kind())));
+  }
+
+  private static Refusal otherVersion(String apiVersion, Target target) {
+    return Refusals.badRequest("the API version in the data (%s) does not match the expected API version (%s)"
+        .formatted(apiVersion, target.apiVersion()));
   }
 
   private static ObjectNode named(ObjectNode object, String kind, String apiVersion) {

@@ -46,18 +46,35 @@ final class Path {
 
   /** As strict errors write it: {@code spec.containers[0].image}. */
   String text() {
-    return text(0);
+    return text(levels, 0);
   }
 
   /** Of an unknown field of a Go struct. In a custom resource that is metadata, whose path has keys in brackets. */
   String ofUnknownGoField() {
     var root = structs[0];
-    return text(root != null && root.isCustom() ? levels - 1 : 0);
+    return text(levels, root != null && root.isCustom() ? levels - 1 : 0);
   }
 
-  private String text(int bracketedLevels) {
+  /** The path of the embedded resource's metadata in which the position is; empty elsewhere. */
+  String ofEmbeddedMetadata() {
+    int outer = customLevels();
+    return outer > 1 ? text(outer, outer) : "";
+  }
+
+  /** The levels above the metadata of a custom or embedded resource, which Go decodes separately. */
+  private int customLevels() {
+    for (var level = levels; level > 0; level--) {
+      var struct = structs[level - 1];
+      if (struct != null && struct.isCustom()) {
+        return level;
+      }
+    }
+    return 0;
+  }
+
+  private String text(int shownLevels, int bracketedLevels) {
     var text = new StringBuilder();
-    for (var level = 0; level < levels; level++) {
+    for (var level = 0; level < shownLevels; level++) {
       var name = names[level];
       if (name == null) {
         text.append('[').append(items[level]).append(']');
@@ -74,7 +91,7 @@ final class Path {
   String goField() {
     var fields = new StringBuilder();
     var type = "";
-    for (var level = 0; level < levels; level++) {
+    for (var level = customLevels(); level < levels; level++) {
       var struct = structs[level];
       if (struct != null) {
         fields.append('.').append(names[level]);

@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.schema.MapShape;
 import dev.keelson.orchestrator.schema.ScalarShape;
 import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.status.FieldError;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -270,8 +271,9 @@ final class TokenReader {
 
   /** The current value does not fit; it is skipped. */
   private void mismatch(String goType) throws IOException {
-    findings.error("json: cannot unmarshal %s into Go %s of type %s"
-        .formatted(scalars.valueName(goType), place(), goType));
+    var error = "json: cannot unmarshal %s into Go %s of type %s".formatted(scalars.valueName(goType), place(), goType);
+    var embedded = path.ofEmbeddedMetadata();
+    findings.error(embedded.isEmpty() ? error : FieldError.invalid(embedded, error).text());
     tokens.skipChildren();
   }
 

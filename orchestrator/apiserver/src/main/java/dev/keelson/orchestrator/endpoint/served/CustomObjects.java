@@ -1,40 +1,64 @@
 package dev.keelson.orchestrator.endpoint.served;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.custom.Converter;
-import dev.keelson.orchestrator.custom.StructuralDefaults;
+import dev.keelson.orchestrator.custom.StoredForm;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
-import dev.keelson.orchestrator.resource.Custom;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.types.ApiObject;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Custom resources in the store. Defaults that were added to the definition after an object was written are set when it
- * is read.
+ * Custom resources in the store, each in the version in which it was written. Reads and writes return their
+ * {@link StoredForm}.
  */
-public record CustomObjects(ObjectRegistry stored, Resource resource, Converter converter) implements ObjectRegistry {
+public final class CustomObjects implements ObjectRegistry {
+  private final ObjectRegistry stored;
+  private final Resource resource;
+
+  /** Spares updates without a change a second read, as long as no outdated object has been found. */
+  private volatile boolean hasOutdated;
+
+  /** @param resource the storage version */
+  public CustomObjects(ObjectRegistry stored, Resource resource) {
+    this.stored = stored;
+    this.resource = resource;
+  }
+
+  /** Gives the object its form of today. Returns whether it was stored in another form or version. */
+  private boolean renew(ObjectNode object) {
+    return StoredForm.update(object, resource)
+        || !ApiObject.of(object).apiVersion().equals(resource.version().toString());
+  }
+
+  private ObjectNode read(ObjectNode object) {
+    StoredForm.update(object, resource);
+    return object;
+  }
+
   @Override
   public Optional<ObjectNode> find(String namespace, String name) {
-    var custom = resource.custom().orElseThrow();
-    var found = stored.find(namespace, name).map(object -> custom.isConvertedElsewhere()
-        ? converter.convert(List.of(object), resource).getFirst()
-        : object);
-    found.ifPresent(object -> StructuralDefaults.apply(object, custom.schema()));
+    var found = stored.find(namespace, name);
+    if (found.isPresent() && renew(found.get())) {
+      hasOutdated = true;
+    }
     return found;
   }
 
   @Override
   public ObjectNode create(ObjectNode object, Author author) {
-    return stored.create(object, author);
+    return read(stored.create(object, author));
   }
 
   @Override
   public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author) {
-    return stored.replace(object, old, author);
+    return stored.replace(object, old, author).map(this::read);
+  }
+
+  @Override
+  public ObjectNode preview(ObjectNode object) {
+    return read(object);
   }
 
   @Override
@@ -42,15 +66,14 @@ public record CustomObjects(ObjectRegistry stored, Resource resource, Converter 
     return stored.remove(old, author);
   }
 
-  /** A conversion webhook may drop a version when all objects have been written in another one. */
   @Override
   public boolean isStale(ObjectNode old) {
-    return stored.isStale(old) || isInOtherVersion(old);
+    return stored.isStale(old);
   }
 
-  private boolean isInOtherVersion(ObjectNode old) {
-    return resource.custom().filter(Custom::isConvertedElsewhere).isPresent()
-        && stored.find(Metadata.namespace(old), Metadata.name(old))
-            .filter(there -> !ApiObject.of(there).apiVersion().equals(resource.version().toString())).isPresent();
+  /** The object exactly as it is stored, if that is in another version, or with other fields than reads return. */
+  Optional<ObjectNode> outdated(ObjectNode old) {
+    return !hasOutdated ? Optional.empty()
+        : stored.find(Metadata.namespace(old), Metadata.name(old)).filter(there -> renew(there.deepCopy()));
   }
 }

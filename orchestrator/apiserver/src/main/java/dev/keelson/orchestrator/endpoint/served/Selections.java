@@ -15,6 +15,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -26,8 +27,8 @@ public final class Selections {
 
   private Selections() {}
 
-  public static FieldReader fields(Resource stored) {
-    var selectable = selectable(stored);
+  public static FieldReader fields(Resource resource) {
+    var selectable = selectable(resource);
     var names = selectable.names().stream().filter(name -> !name.equals(NAME) && !name.equals(NAMESPACE)).toList();
     return names.isEmpty() ? FieldReader.NONE : object -> {
       var values = new HashMap<String, String>();
@@ -83,29 +84,31 @@ public final class Selections {
     boolean byKey = fields.terms().stream().map(FieldSelector.Term::field)
         .allMatch(field -> field.equals(NAME) || field.equals(NAMESPACE));
     if (byKey || !served.isConverted()) {
-      return entry -> labels.matches(entry.labels()) && fields.matches(field -> value(served, entry, field));
+      return entry -> labels.matches(entry.labels())
+          && fields.matches(field -> value(served, entry, entry.fields(), field));
     }
-    var selectable = selectable(served.resource());
-    return entry -> labels.matches(entry.labels()) && matches(served, fields, selectable, entry);
+    var reader = fields(served.resource());
+    return entry -> labels.matches(entry.labels()) && matches(served, fields, reader, entry);
   }
 
   /**
    * An object that cannot be converted now counts as matching: sending it to the client fails too, and that ends the
    * watch.
    */
-  private static boolean matches(Served served, FieldSelector fields, SelectableFields selectable, Entry entry) {
+  private static boolean matches(Served served, FieldSelector fields, FieldReader reader, Entry entry) {
     try {
-      return fields.matches(selectable, served.versions().fromStored(entry.tree()));
+      var values = served.versions().selectable(entry, reader);
+      return fields.matches(field -> value(served, entry, values, field));
     } catch (Refusal unconverted) {
       return true;
     }
   }
 
-  private static String value(Served served, Entry entry, String field) {
+  private static String value(Served served, Entry entry, Map<String, String> values, String field) {
     return switch (field) {
       case NAME -> entry.name();
       case NAMESPACE -> namespace(served, entry);
-      default -> entry.fields().getOrDefault(field, "");
+      default -> values.getOrDefault(field, "");
     };
   }
 

@@ -69,10 +69,8 @@ public record Served(Resource resource, Resource stored, Versions versions, Obje
     return Refusals.notFound(resource.group(), resource.plural(), name);
   }
 
-  /** Adds a deprecation warning for older versions. */
+  /** Adds a deprecation warning for older versions of built-in resources. */
   public void warn(ApiCall call) {
-    resource.custom().flatMap(Custom::deprecation).ifPresent(text -> call.warn(
-        text.isEmpty() ? resource.version() + " " + resource.kind() + " is deprecated" : text));
     if (resource.has(Trait.ALIAS)) {
       call.warn(RemovedVersions.warning(resource, stored));
     }

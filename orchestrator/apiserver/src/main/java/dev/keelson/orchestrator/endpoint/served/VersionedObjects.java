@@ -3,13 +3,14 @@ package dev.keelson.orchestrator.endpoint.served;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
+import dev.keelson.orchestrator.value.Trees;
 import java.util.Optional;
 
 /**
- * Custom resources in a version other than the stored one. The schema of the client's version applies to writes. As in
- * Kubernetes, fields that the stored version does not have are lost.
+ * Custom resources in the client's version, whose schema applies to writes. As in Kubernetes, fields that the storage
+ * version does not have are lost.
  */
-public record VersionedObjects(ObjectRegistry stored, Versions versions) implements ObjectRegistry {
+public record VersionedObjects(CustomObjects stored, Versions versions) implements ObjectRegistry {
   private ObjectNode toStored(ObjectNode object) {
     return versions.toStored(object.deepCopy());
   }
@@ -35,7 +36,13 @@ public record VersionedObjects(ObjectRegistry stored, Versions versions) impleme
   }
 
   @Override
+  public ObjectNode preview(ObjectNode object) {
+    return versions.fromStored(stored.preview(toStored(object)));
+  }
+
+  /** A write cannot store the default of a field that the client's version lacks, and must not be repeated for it. */
+  @Override
   public boolean isStale(ObjectNode old) {
-    return stored.isStale(old);
+    return stored.isStale(old) || stored.outdated(old).filter(there -> !Trees.same(there, toStored(old))).isPresent();
   }
 }

@@ -1,10 +1,15 @@
 package dev.keelson.orchestrator.endpoint.served;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.cache.entry.Entry;
+import dev.keelson.orchestrator.cache.entry.FieldReader;
 import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.kind.BuiltInKind;
 import dev.keelson.orchestrator.resource.Resource;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 
 /** Converts between a client's version and the stored one. May change the given object. */
 public interface Versions {
@@ -18,6 +23,11 @@ public interface Versions {
   /** From the client's version of other versions to that of these, for admission: no field is pruned. */
   default ObjectNode from(Versions other, ObjectNode object) {
     return fromStored(other.toStored(object));
+  }
+
+  /** The values that selectors see of an object in the client's version. */
+  default Map<String, String> selectable(Entry entry, FieldReader reader) {
+    return reader.fields(fromStored(entry.tree()));
   }
 
   /** Whether clients of the stored version, too, see something else than what is stored. */
@@ -45,7 +55,19 @@ public interface Versions {
   }
 
   static Versions custom(Resource resource, Resource stored, Converter converter) {
+    // The cache tests a change for one watcher after the other, and each conversion may call a webhook.
+    Map<Entry, Map<String, String>> selected = Collections.synchronizedMap(new WeakHashMap<>());
     return new Versions() {
+      @Override
+      public Map<String, String> selectable(Entry entry, FieldReader reader) {
+        var values = selected.get(entry);
+        if (values == null) { // not under the map's lock, which a slow webhook would hold
+          values = Versions.super.selectable(entry, reader);
+          selected.put(entry, values);
+        }
+        return values;
+      }
+
       @Override
       public ObjectNode toStored(ObjectNode object) {
         return converter.convert(List.of(object), stored).getFirst();

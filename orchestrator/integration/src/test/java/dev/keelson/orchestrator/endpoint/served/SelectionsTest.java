@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.cache.entry.FieldReader;
+import dev.keelson.orchestrator.custom.Converter;
+import dev.keelson.orchestrator.custom.Definition;
+import dev.keelson.orchestrator.custom.Establishment;
+import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.registry.ChangeLog;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.GroupVersion;
@@ -17,9 +21,13 @@ import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.Stored;
+import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,5 +68,29 @@ final class SelectionsTest {
       assertEquals(taken,
           Selections.accepts(served, LabelSelector.parse(labels), FieldSelector.parse(fields)).test(entry));
     }
+  }
+
+  @Test
+  void watchers_share_the_conversion_of_an_object_for_their_selectors() {
+    var definition = CustomResourceDefinition.of(Yaml.node("""
+        spec:
+          group: g
+          names: {plural: things, kind: Thing}
+          conversion: {strategy: Webhook}
+          versions:
+          - {name: v2, selectableFields: [{jsonPath: .a}], schema: {openAPIV3Schema: {properties: {a: {}}}}}
+          - {name: v1, storage: true}
+        """));
+    var resources = Definition.resources(Establishment.of(definition, List.of(), "now"), Schema.load());
+    var calls = new AtomicInteger();
+    var versions = Versions.custom(resources.getFirst(), resources.getLast(), new Converter((_, _, _) -> {
+      calls.incrementAndGet();
+      return Yaml.node("{response: {result: {status: Success}, convertedObjects: [{apiVersion: g/v2, a: b}]}}");
+    }, () -> "id"));
+    var entry = DECODER.decode(new Stored("key", "{\"metadata\":{}}".getBytes(StandardCharsets.UTF_8), 7));
+    var reader = Selections.fields(resources.getFirst());
+    assertEquals(Map.of("a", "b"), versions.selectable(entry, reader));
+    assertEquals(Map.of("a", "b"), versions.selectable(entry, reader));
+    assertEquals(1, calls.get());
   }
 }
