@@ -26,6 +26,14 @@ final class Json {
     }
   }
 
+  static JsonNode parseYaml(String text) {
+    try {
+      return new YAMLMapper().readTree(text);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
   static JsonNode yaml(String name) {
     try (var in = Json.class.getResourceAsStream("/differential/" + name)) {
       return new YAMLMapper().readTree(in);

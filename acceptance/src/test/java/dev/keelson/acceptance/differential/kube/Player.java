@@ -1,6 +1,7 @@
 package dev.keelson.acceptance.differential.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.kube.TlsClient;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Sends episodes to one server. */
 final class Player implements AutoCloseable {
@@ -48,6 +50,7 @@ final class Player implements AutoCloseable {
       var answer = send(request.method(), target, request.contentType(), body.toString().replace(Request.REPEATED, ""));
       answers.add(Masks.apply(Masks.version(answer, version), request));
       if (answer.isSuccess() && !request.isDryRun()) {
+        awaitRevision(request.body());
         var stored = answer.code() == 201 ? settled(episode, answer) : answer;
         version = stored.body().at("/metadata/resourceVersion").asText();
       }
@@ -88,6 +91,17 @@ final class Player implements AutoCloseable {
     }
   }
 
+  private void awaitRevision(JsonNode definition) {
+    var mark = Revision.mark(definition);
+    if (mark.isEmpty()) {
+      return;
+    }
+    for (var witness : Revision.witnesses(definition)) {
+      Supplier<String> text = () -> send("GET", witness.path(), witness.accept(), "").body().toString();
+      Await.until(witness + " shows " + mark, LIMIT, text, () -> text.get().contains(mark));
+    }
+  }
+
   private Answer settled(Episode episode, Answer created) {
     var condition = episode.subject().awaitedCondition();
     if (condition.isEmpty()) {
@@ -113,12 +127,17 @@ final class Player implements AutoCloseable {
   }
 
   private Answer send(String method, String target, String contentType, String body) {
+    var accept = method.equals("GET") || contentType.equals(Request.YAML) ? contentType : Request.JSON;
     var request = HttpRequest.newBuilder(URI.create(url + target)).timeout(LIMIT)
         .method(method, HttpRequest.BodyPublishers.ofString(body))
-        .headers("Authorization", "Bearer master", "Content-Type", contentType, "Accept", Request.JSON).build();
+        .headers("Authorization", "Bearer master", "Content-Type", contentType, "Accept", accept).build();
     try {
       var response = client.send(request, HttpResponse.BodyHandlers.ofString());
       var text = response.body();
+      if (response.headers().allValues("Content-Type").contains(Request.YAML)) {
+        return new Answer(response.statusCode(), response.headers().allValues("Warning"),
+            ((ObjectNode) Json.parseYaml(text)).put("encoding", "YAML"));
+      }
       return new Answer(response.statusCode(), response.headers().allValues("Warning"),
           text.startsWith("{") ? Json.parse(text) : TextNode.valueOf(text));
     } catch (IOException failed) {
