@@ -41,6 +41,7 @@ final class IssuedIT {
   private static final String AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
   private static final String UUID_4 =
       "\\p{XDigit}{8}-\\p{XDigit}{4}-4\\p{XDigit}{3}-[89ab]\\p{XDigit}{3}-\\p{XDigit}{12}";
+  private static final String ADDRESS = "[\\d.]{7,}:\\d+";
   private static final Pattern DATA = Pattern.compile("(?<=-data: )\\S+");
 
   private final Closer parts = new Closer();
@@ -91,7 +92,7 @@ final class IssuedIT {
 
   @Test
   void the_documents_for_verifying_tokens() throws Exception {
-    assertAlike(player -> text(player, "/.well-known/openid-configuration").replaceAll("127.0.0.1:\\d+", "HOST"));
+    assertAlike(player -> text(player, "/.well-known/openid-configuration").replaceAll(ADDRESS, "HOST"));
     assertEquals(real.get("/openid/v1/jwks").body(), keelson.get("/openid/v1/jwks").body());
   }
 
@@ -99,7 +100,7 @@ final class IssuedIT {
   @Test
   void discovery() throws Exception {
     assertAlike(player -> text(player, "/apis").replaceFirst(",\\{\"name\":\"metrics.k8s.io\".*}}(?=]})", ""));
-    assertAlike(player -> text(player, "/api").replaceAll("127.0.0.1:\\d+", "HOST"));
+    assertAlike(player -> text(player, "/api").replaceAll(ADDRESS, "HOST"));
     assertAlike(player -> text(player, "/api/v1"));
     for (var group : real.get("/apis").body().path("groups")) {
       assertAlike(player -> text(player, "/apis/" + group.path("name").asText()));

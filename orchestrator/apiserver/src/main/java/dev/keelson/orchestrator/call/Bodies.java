@@ -11,7 +11,7 @@ final class Bodies {
 
   static byte[] write(JsonNode document, Acceptance acceptance) {
     return switch (acceptance.encoding()) {
-      case YAML -> YamlText.of(document);
+      case YAML -> YamlText.sorted(document);
       case PROTOBUF -> Messages.of(document);
       case JSON -> acceptance.pretty() ? JsonText.pretty(document) : JsonText.line(JsonText.compact(document));
     };

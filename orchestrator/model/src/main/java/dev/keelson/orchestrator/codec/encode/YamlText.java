@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.codec.encode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -35,8 +36,17 @@ public final class YamlText {
   private YamlText() {}
 
   public static byte[] of(JsonNode document) {
+    return write(YAML, document);
+  }
+
+  /** With sorted keys, as Kubernetes responds. */
+  public static byte[] sorted(JsonNode document) {
+    return write(YAML.with(JsonNodeFeature.WRITE_PROPERTIES_SORTED), document);
+  }
+
+  private static byte[] write(ObjectWriter writer, JsonNode document) {
     try {
-      return YAML.writeValueAsBytes(document);
+      return writer.writeValueAsBytes(document);
     } catch (JsonProcessingException impossible) {
       throw new IllegalStateException(impossible);
     }
