@@ -29,7 +29,7 @@ final class Identity {
       throw unrecognized(target, "unexpected GroupVersion string: " + apiVersion, body);
     }
     // Kubernetes requires the kind of every custom resource, but clients of earlier releases may rely on its default.
-    if (target.shape().isCustom() && !object.has("kind") && !object.has("metadata")) {
+    if (target.shape().isCustom() && object.isEmpty()) {
       throw unrecognized(target, "Object 'Kind' is missing", body);
     }
     if (!isWanted(kind, apiVersion, target)) {
