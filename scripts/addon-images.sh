@@ -52,7 +52,8 @@ unpack_conda() {
     loader=$(ldd /bin/sh | awk '/ld-linux/ { print $1 }') && install -D "$loader" "root/usr$loader"
 }
 
-# pack_image REPOSITORY:TAG: adds busybox to ./root, and writes the image in the directory layout of docker-registry.
+# pack_image REPOSITORY:TAG [SETTINGS]: adds busybox to ./root, and writes the image in the directory layout of
+# docker-registry. SETTINGS are further fields of its configuration, in JSON.
 pack_image() {
   local repository=repositories/${1%:*} name layer config manifest type=application/vnd.oci.image
   mkdir -p root/{etc,tmp,usr/{bin,sbin,lib,lib64}} && chmod 1777 root/tmp && ln -s usr/{bin,sbin,lib,lib64} root &&
@@ -62,7 +63,7 @@ pack_image() {
   layer=$(add_blob "$repository/_layers") || return
   cat >content <<END
 {"architecture": "$(dpkg --print-architecture)", "os": "linux", "rootfs": {"type": "layers", "diff_ids": [${layer%%,*}]},
- "config": {"Env": ["PATH=/usr/local/bin:/usr/sbin:/usr/bin"], "Labels": {"dev.keelson.stand-in": "true"}}}
+ "config": {${2:+$2, }"Env": ["PATH=/usr/local/bin:/usr/sbin:/usr/bin"], "Labels": {"dev.keelson.stand-in": "true"}}}
 END
   config=$(add_blob "$repository/_layers") || return
   cat >content <<END

@@ -9,8 +9,8 @@ lint() {
 
 # All shell scripts, except those that are older than this check and do not pass it.
 lint_scripts() {
-  find dev .ci bench/run ./scripts ./*/scripts ./*/src ./*/*/src -type f \( -name '*.sh' -o -name dev -o -name run \
-    -o -path './dist/src/main/lab/*' \) |
+  find dev .ci bench/run ./scripts ./conformance ./*/scripts ./*/src ./*/*/src -type f \( -name '*.sh' -o -name dev \
+    -o -name run -o -path './dist/src/main/lab/*' \) |
     grep -vxF -f scripts/not-linted.txt | xargs shellcheck -x
 }
 

@@ -2,7 +2,7 @@
 # The suites of acceptance tests, and how one is chosen. Sourced by ./dev and .ci/run, in the root of the checkout.
 # Each class *IT has one JUnit tag: core, machines, or the name of a suite. SuitesTest checks that.
 
-readonly suites=(store api nodes install tutorials console failover volumes upgrade sites arm)
+readonly suites=(store api nodes install tutorials console failover volumes upgrade sites arm conformance)
 
 # The suites that cover a file. The first matching line counts.
 suites_covering() {
@@ -22,11 +22,12 @@ suites_covering() {
     docs/reference/kubernetes-resources.md) echo api ;;
     examples/*) echo tutorials ;;
     docs/* | *.md) ;; # the core checks the other generated pages
-    store/* | raft/* | api/*) echo store api failover arm ;;
+    conformance/*) echo conformance ;;
+    store/* | raft/* | api/*) echo store api failover arm conformance ;;
     etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
     orchestrator/generator/*/tables/*) ;; # its output is committed
-    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover volumes ;;
-    orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes upgrade sites ;;
+    orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover volumes conformance ;;
+    orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes upgrade sites conformance ;;
     setup/*) echo api install failover volumes upgrade sites ;;
     localcluster/* | images/*) echo nodes install tutorials failover ;;
     console/*) echo console ;;

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SuitesTest {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern TAG = Pattern.compile("^( *)@Tag\\((.*)\\)");
-  private static final String ALL = "store api nodes install tutorials console failover volumes upgrade sites arm";
+  private static final String ALL =
+      "store api nodes install tutorials console failover volumes upgrade sites arm conformance";
 
   /** A repository with one commit. */
   private static final String REPOSITORY = """
@@ -53,7 +54,8 @@ final class SuitesTest {
 
   @ParameterizedTest
   @CsvSource({
-      "raft/src/main/java/A.java, store api failover arm",
+      "raft/src/main/java/A.java, store api failover arm conformance",
+      "conformance/suites/vault.sh, conformance",
       "raft/src/test/java/ATest.java, ''",
       "docs/start/console.md, ''",
       "docs/start/install.md, install",
@@ -77,7 +79,7 @@ final class SuitesTest {
     assertEquals("console", run(directory, "echo b >console/a; affected_suites HEAD"));
     assertEquals("api install console failover volumes upgrade sites",
         run(directory, "git mv setup/b console; affected_suites HEAD | xargs"));
-    assertEquals("store api install console failover volumes upgrade sites arm",
+    assertEquals("store api install console failover volumes upgrade sites arm conformance",
         run(directory, "touch 'store/a new file'; affected_suites HEAD | xargs"));
   }
 
@@ -90,7 +92,7 @@ final class SuitesTest {
 
   @Test
   void ci_runs_the_core_and_then_the_suite_of_its_commit() throws IOException {
-    assertEquals(ALL, run(directory, "for last in {0..9} a; do suite_of_commit 0000000${last}abcdef; done | xargs"));
+    assertEquals(ALL, run(directory, "for last in {0..9} a b; do suite_of_commit 0000000${last}abcdef; done | xargs"));
     var printed = ci("echo dev $*");
     var suite = run(directory, "suite_of_commit $(git rev-parse HEAD)");
     assertEquals("dev test\nthis commit selects the suite %s\ndev test --suite=%1$s\nexit 0".formatted(suite), printed);

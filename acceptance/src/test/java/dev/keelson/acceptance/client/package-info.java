@@ -1,5 +1,6 @@
 /**
  * Tests with programs that people run on etcd, against three members: jetcd, the Java client, and Patroni.
+ * {@code ConformanceIT} runs other projects' own suites.
  *
  * <p>Enter at {@code JetcdIT} and {@code PatroniIT}. Must not know: our stubs.
  */
