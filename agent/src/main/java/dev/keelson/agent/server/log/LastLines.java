@@ -23,9 +23,9 @@ final class LastLines {
     this.window.limit(0);
   }
 
-  /** Where the last so many lines begin. */
-  long begin(long lines) throws IOException {
-    long begin = channel.size();
+  /** Where the last so many lines before the position {@code end} begin. */
+  long begin(long lines, long end) throws IOException {
+    long begin = end;
     long former = before(begin);
     long found = 0;
     while (found < lines && begin > 0) {

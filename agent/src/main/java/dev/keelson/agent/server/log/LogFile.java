@@ -22,6 +22,8 @@ final class LogFile implements AutoCloseable {
   private byte[] bytes = new byte[PIECE_BYTES];
   private int from;
   private int to;
+  /** The position in the file at which reading stops. */
+  private long end = Long.MAX_VALUE;
 
   private LogFile(Path path, FileChannel channel, @Nullable Object key) {
     this.path = path;
@@ -53,9 +55,15 @@ final class LogFile implements AutoCloseable {
     }
   }
 
-  /** Skips everything but the last lines. */
-  void skipToLast(long lines) throws IOException {
-    channel.position(new LastLines(channel).begin(lines));
+  /**
+   * Skips everything but the last lines.
+   *
+   * @param follow whether to read also what is written from now on
+   */
+  void skipToLast(long lines, boolean follow) throws IOException {
+    long size = channel.size();
+    channel.position(new LastLines(channel).begin(lines, size));
+    end = follow ? Long.MAX_VALUE : size;
   }
 
   /** The next complete line; empty if there is none yet. */
@@ -86,7 +94,8 @@ final class LogFile implements AutoCloseable {
     System.arraycopy(bytes, from, bytes, 0, to - from);
     to -= from;
     from = 0;
-    int read = channel.read(ByteBuffer.wrap(bytes, to, bytes.length - to));
+    int wanted = Math.clamp(end - channel.position(), 0, bytes.length - to);
+    int read = channel.read(ByteBuffer.wrap(bytes, to, wanted));
     to += Math.max(read, 0);
     return read > 0;
   }

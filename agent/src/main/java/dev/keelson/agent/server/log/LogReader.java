@@ -55,7 +55,7 @@ public final class LogReader implements AutoCloseable {
    */
   public void read(Listener listener, BooleanSupplier running) throws IOException, InterruptedException {
     if (options.tailLines().isPresent()) {
-      file.skipToLast(options.tailLines().getAsLong());
+      file.skipToLast(options.tailLines().getAsLong(), options.follow());
     }
     boolean more = true;
     while (more && !text.isFull()) {

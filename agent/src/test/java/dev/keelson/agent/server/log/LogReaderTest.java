@@ -2,6 +2,7 @@ package dev.keelson.agent.server.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.ByteArrayOutputStream;
@@ -189,6 +190,17 @@ final class LogReaderTest {
       reader.read(story, () -> story.running);
     }
     assertEquals("a\nb\nc\nd\ne\n", story.received());
+  }
+
+  @Test
+  void the_last_lines_do_not_grow_while_they_are_read() throws Exception {
+    var path = write("0.log", LOG);
+    try (var file = LogFile.open(path)) {
+      file.skipToLast(1, false);
+      write("0.log", "2026-11-21T21:59:50Z stdout F later\n");
+      assertTrue(file.next().isPresent());
+      assertTrue(file.next().isEmpty());
+    }
   }
 
   @Test
