@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SuitesTest {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern TAG = Pattern.compile("^( *)@Tag\\((.*)\\)");
-  private static final String ALL = "store api nodes install tutorials console failover volumes upgrade sites arm";
+  private static final String ALL =
+      "store api nodes install tutorials console failover volumes upgrade sites arm conformance";
 
   /** A repository with one commit. */
   private static final String REPOSITORY = """
@@ -54,7 +55,8 @@ final class SuitesTest {
 
   @ParameterizedTest
   @CsvSource({
-      "raft/src/main/java/A.java, store api failover arm",
+      "raft/src/main/java/A.java, store api failover arm conformance",
+      "conformance/suites/vault.sh, conformance",
       "raft/src/test/java/ATest.java, ''",
       "docs/start/console.md, ''",
       "docs/start/install.md, install",
@@ -78,7 +80,7 @@ final class SuitesTest {
     assertEquals("console", run(directory, "echo b >console/a; affected_suites HEAD"));
     assertEquals("api install console failover volumes upgrade sites",
         run(directory, "git mv setup/b console; affected_suites HEAD | xargs"));
-    assertEquals("store api install console failover volumes upgrade sites arm",
+    assertEquals("store api install console failover volumes upgrade sites arm conformance",
         run(directory, "touch 'store/a new file'; affected_suites HEAD | xargs"));
   }
 
