@@ -51,8 +51,8 @@ func RunEtcd(t testing.TB, config *embed.Config) *kubernetes.Client {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { client.Close() })
-	// TestCompact allows its first transaction 100 ms, too little to connect and load classes. This one changes nothing.
-	if _, err := client.KV.Txn(t.Context()).Then(clientv3.OpDelete("absent")).Commit(); err != nil {
+	// The tests expect a client that is connected already.
+	if _, err := client.KV.Get(t.Context(), "absent"); err != nil {
 		t.Fatal(err)
 	}
 	// Some tests count requests through these.
