@@ -93,7 +93,8 @@ final class IssuedIT {
   @Test
   void the_documents_for_verifying_tokens() throws Exception {
     assertAlike(player -> text(player, "/.well-known/openid-configuration").replaceAll(ADDRESS, "HOST"));
-    assertEquals(real.get("/openid/v1/jwks").body(), keelson.get("/openid/v1/jwks").body());
+    assertEquals(Json.parse(real.raw("/openid/v1/jwks", "*/*", "").body()),
+        Json.parse(keelson.raw("/openid/v1/jwks", "*/*", "").body()));
   }
 
   /** Keelson serves the metrics itself, and stores some kinds in another version. */
