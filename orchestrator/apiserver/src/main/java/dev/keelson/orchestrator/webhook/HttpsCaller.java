@@ -5,17 +5,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.GoDialer;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
+import dev.keelson.orchestrator.webhook.IdleConnections.Peer;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
 import dev.keelson.serving.http.client.DialException;
 import dev.keelson.serving.http.client.Parsing;
+import dev.keelson.serving.http.client.ResponseHead;
 import dev.keelson.serving.http.client.Sockets;
 import dev.keelson.serving.http.tls.TlsFailure;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -25,7 +29,10 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
@@ -44,13 +51,17 @@ public final class HttpsCaller implements Caller {
   /** A response contains a patch, or a whole list of converted objects. */
   private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
+  /** Short, because a call on a connection that a firewall has forgotten would wait for its whole timeout. */
+  private static final Duration IDLE_TIME = Duration.ofSeconds(10);
+
   private static final List<Header> HEADERS = List.of(new Header("Content-Type", "application/json"),
-      new Header("Accept", "application/json"), new Header("User-Agent", "kube-apiserver-admission"),
-      new Header("Connection", "close"));
+      new Header("Accept", "application/json"), new Header("User-Agent", "kube-apiserver-admission"));
 
   private final Lookup lookup;
   private final RandomGenerator random;
   private final Map<String, SSLContext> contexts = new ConcurrentHashMap<>();
+  private final IdleConnections idle =
+      new IdleConnections(CompletableFuture.delayedExecutor(IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS));
 
   /** @param random chooses among the endpoints of a service */
   public HttpsCaller(Lookup lookup, RandomGenerator random) {
@@ -105,16 +116,57 @@ public final class HttpsCaller implements Caller {
     int port = url.getPort() < 0 ? HTTPS_PORT : url.getPort();
     var request = new ClientRequest("POST", (url.getPath().isEmpty() ? "/" : "") + url.getFile(),
         port == HTTPS_PORT ? url.getHost() : Sockets.authority(host, port), HEADERS, JSON.writeValueAsBytes(review));
-    var tls = context(client.caBundleText());
     var service = client.service();
-    try (var plain = connect(host, port, limit)) {
-      var socket = Sockets.secure(tls, plain, host, !service.isPresent(), limit);
-      try (var connection = new ClientConnection(socket)) {
-        if (service.isPresent()) {
-          verifyName(socket, ServiceAddress.host(service), host);
-        }
-        return exchange(connection, request);
+    var peer = new Peer(host, port, service.isPresent() ? Optional.of(ServiceAddress.host(service)) : Optional.empty(),
+        client.caBundleText());
+    var kept = idle.take(peer);
+    if (kept.isPresent()) {
+      var head = sendUnlessClosed(kept.get(), request);
+      if (head.isPresent()) {
+        return receive(peer, kept.get(), head.get());
       }
+    }
+    var connection = open(peer, limit);
+    return receive(peer, connection, send(connection, request));
+  }
+
+  /**
+   * Empty if the server has closed the connection. It may have read the review, but a webhook must bear a repeated
+   * one anyway: a write that meets a conflict is admitted again.
+   */
+  private static Optional<ResponseHead> sendUnlessClosed(ClientConnection connection, ClientRequest request)
+      throws IOException {
+    try {
+      return Optional.of(send(connection, request));
+    } catch (EOFException | SocketException | SSLException closed) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw closed; // the deadline has passed
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static ResponseHead send(ClientConnection connection, ClientRequest request) throws IOException {
+    try {
+      return connection.send(request, Parsing.LENIENT);
+    } catch (IOException failure) {
+      connection.close();
+      throw failure;
+    }
+  }
+
+  private ClientConnection open(Peer peer, Duration limit) throws IOException, GeneralSecurityException {
+    var tls = context(peer.caBundle());
+    var socket = Sockets.secure(
+        tls, connect(peer.host(), peer.port(), limit), peer.host(), peer.serviceName().isEmpty(), limit);
+    try {
+      if (peer.serviceName().isPresent()) {
+        verifyName(socket, peer.serviceName().get(), peer.host());
+      }
+      return new ClientConnection(socket);
+    } catch (IOException | CertificateException failure) {
+      socket.close();
+      throw failure;
     }
   }
 
@@ -150,8 +202,22 @@ public final class HttpsCaller implements Caller {
     return context;
   }
 
-  private static JsonNode exchange(ClientConnection connection, ClientRequest request) throws IOException, CallFailed {
-    var head = connection.send(request, Parsing.LENIENT);
+  private JsonNode receive(Peer peer, ClientConnection connection, ResponseHead head) throws IOException, CallFailed {
+    boolean isReusable = false;
+    try {
+      var review = read(connection, head);
+      isReusable = connection.finish(head);
+      return review;
+    } finally {
+      if (isReusable) {
+        idle.keep(peer, connection);
+      } else {
+        connection.close();
+      }
+    }
+  }
+
+  private static JsonNode read(ClientConnection connection, ResponseHead head) throws IOException, CallFailed {
     if (head.status() != 200) {
       throw new CallFailed("failed to call webhook: the server responded with status " + head.status()
           + (head.status() == 400 || head.status() == 422 ? ": the server rejected our request" : ""));

@@ -31,6 +31,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -42,16 +44,31 @@ final class HttpsCallerTlsTest {
   private static final JsonNode REVIEW = Yaml.node("{kind: AdmissionReview}");
   private static final String UNVERIFIED = "tls: failed to verify certificate: x509: ";
 
-  /** Echoes the request in chunks; responds to {@code /moved} with a redirect. */
+  /** Echoes the request, in chunks unless its path is {@code /sized}; responds to {@code /moved} with a redirect. */
   private static final class Server implements AutoCloseable {
-    private final HttpsServer https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final SSLContext tls = SSLContext.getInstance("TLS");
+    private final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Identity identity;
+    private final HttpsCaller caller;
+    private HttpsServer https;
 
     Server(List<String> hosts, List<InetAddress> addresses) throws IOException, GeneralSecurityException {
       identity = identity(hosts, addresses);
-      var tls = SSLContext.getInstance("TLS");
       tls.init(KeyStores.presenting(identity.key(), identity.chain()), null, null);
+      listen(0);
+      var lookup = new FakeLookup();
+      for (var name : List.of("s", "other")) {
+        var metadata = "{'metadata':{'namespace':'ns','name':'" + name + "'},";
+        lookup = lookup.with("", "services", metadata + "'spec':{'ports':[{'port':443}]}}")
+            .with("", "endpoints", metadata + "'subsets':[{'addresses':[{'ip':'127.0.0.1'}],'ports':[{'port':"
+                + https.getAddress().getPort() + "}]}]}");
+      }
+      caller = new HttpsCaller(lookup, new Random(1));
+    }
+
+    private void listen(int port) throws IOException {
+      https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
       https.setHttpsConfigurator(new HttpsConfigurator(tls));
       https.createContext("/", this::respond);
       https.start();
@@ -61,10 +78,11 @@ final class HttpsCallerTlsTest {
       try (exchange) {
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
             + exchange.getRequestHeaders().getFirst("Content-Type"));
+        clientPorts.add(exchange.getRemoteAddress().getPort());
         var body = exchange.getRequestBody().readAllBytes();
         exchange.getResponseHeaders().add("Location", "/");
         var status = Map.of("/moved", 307, "/rejecting", 422).getOrDefault(exchange.getRequestURI().getPath(), 200);
-        exchange.sendResponseHeaders(status, 0);
+        exchange.sendResponseHeaders(status, exchange.getRequestURI().getPath().equals("/sized") ? body.length : 0);
         exchange.getResponseBody().write(body);
       }
     }
@@ -78,13 +96,8 @@ final class HttpsCallerTlsTest {
     }
 
     private JsonNode call(String target, String caBundle) throws CallFailed {
-      var lookup = new FakeLookup()
-          .with("", "services", "{'metadata':{'namespace':'ns','name':'s'},'spec':{'ports':[{'port':443}]}}")
-          .with("", "endpoints", "{'metadata':{'namespace':'ns','name':'s'},'subsets':[{'addresses':"
-              + "[{'ip':'127.0.0.1'}],'ports':[{'port':" + https.getAddress().getPort() + "}]}]}");
-      return new HttpsCaller(lookup, new Random(1))
-          .call(WebhookClientConfig.of(
-              Yaml.node("{" + target + ", caBundle: '" + caBundle + "'}")), REVIEW, Duration.ofMinutes(1));
+      var client = WebhookClientConfig.of(Yaml.node("{" + target + ", caBundle: '" + caBundle + "'}"));
+      return caller.call(client, REVIEW, Duration.ofMinutes(1));
     }
 
     @Override
@@ -153,6 +166,46 @@ final class HttpsCallerTlsTest {
       assertFails("the server responded with status 307", () -> server.callUrl("/moved"));
       assertEquals(List.of("POST /?timeout=60s application/json", "POST /moved?timeout=60s application/json"),
           server.requests);
+    }
+  }
+
+  @Test
+  void calls_share_a_connection_but_not_after_a_failure() throws Exception {
+    try (var server = new Server(List.of(), List.of(InetAddress.getLoopbackAddress()))) {
+      for (var path : List.of("/", "/sized", "/", "/sized")) {
+        assertEquals(REVIEW, server.callUrl(path));
+      }
+      assertFails("status 307", () -> server.callUrl("/moved"));
+      assertEquals(1, server.clientPorts.size());
+
+      assertEquals(REVIEW, server.callUrl("/"));
+      assertEquals(2, server.clientPorts.size());
+    }
+  }
+
+  @Test
+  void a_call_after_a_restart_of_the_webhook_succeeds() throws Exception {
+    try (var server = new Server(List.of(), List.of(InetAddress.getLoopbackAddress()))) {
+      server.callUrl("/");
+      int port = server.https.getAddress().getPort();
+      server.https.stop(0);
+      server.listen(port);
+
+      assertEquals(REVIEW, server.callUrl("/"));
+      assertEquals(2, server.requests.size());
+    }
+  }
+
+  @Test
+  void an_open_connection_does_not_serve_a_webhook_that_would_refuse_its_certificate() throws Exception {
+    try (var server = new Server(List.of("s.ns.svc"), List.of())) {
+      server.callService(caBundle(server.identity));
+
+      assertFails("unknown authority", () -> server.callService(caBundle(identity(List.of("s.ns.svc"), List.of()))));
+      assertFails("not other.ns.svc",
+          () -> server.call("service: {namespace: ns, name: other}", caBundle(server.identity)));
+      assertFails("any IP SANs", () -> server.callUrl("/"));
+      assertEquals(1, server.requests.size());
     }
   }
 }

@@ -9,8 +9,8 @@ import java.net.Socket;
 import java.util.Locale;
 
 /**
- * A connection for one request and its response. One thread uses it until the protocol is upgraded; any thread may
- * close it to abort a read or write.
+ * A connection for one request at a time. One thread uses it until the protocol is upgraded; any thread may close it
+ * to abort a read or write.
  */
 public final class ClientConnection implements AutoCloseable {
   private final Closeable socket;
@@ -41,11 +41,33 @@ public final class ClientConnection implements AutoCloseable {
 
   /** The response body without its framing. Reading fails if it is truncated; the caller limits its size. */
   public InputStream body(ResponseHead head) {
-    if (head.first("transfer-encoding").toLowerCase(Locale.ROOT).contains("chunked")) {
+    if (isChunked(head)) {
       return new ChunkedInput(in);
     }
     var length = head.contentLength();
     return length.isPresent() ? new LimitedInput(in, length.getAsLong()) : in;
+  }
+
+  /**
+   * Reads what follows a body that has been read to its end.
+   *
+   * @return whether another request may be sent
+   */
+  public boolean finish(ResponseHead head) {
+    if (head.first("connection").toLowerCase(Locale.ROOT).contains("close")) {
+      return false;
+    }
+    try {
+      // Trailers are too rare to be worth skipping.
+      boolean isComplete = isChunked(head) ? ResponseReader.line(in).isEmpty() : head.contentLength().isPresent();
+      return isComplete && in.available() == 0;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private static boolean isChunked(ResponseHead head) {
+    return head.first("transfer-encoding").toLowerCase(Locale.ROOT).contains("chunked");
   }
 
   /** The raw bytes after the response head. */
