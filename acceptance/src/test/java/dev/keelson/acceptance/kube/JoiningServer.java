@@ -73,6 +73,10 @@ final class JoiningServer implements AutoCloseable {
     assertTrue(process().awaitReady(LIMIT), () -> name + " is not ready:\n" + process().tail());
   }
 
+  boolean isRunning() {
+    return process().isAlive();
+  }
+
   void awaitLog(String text) {
     Await.until(name + " logs " + text, LIMIT, process()::tail, () -> process().log().contains(text));
   }

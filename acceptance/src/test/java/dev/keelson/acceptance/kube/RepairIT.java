@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -33,11 +35,7 @@ final class RepairIT {
   void a_damaged_server_joins_again_while_a_majority_agrees_and_not_in_a_loop() throws IOException {
     try (var a = new JoiningServer(home, "a"); var b = new JoiningServer(home, "b");
         var c = new JoiningServer(home, "c")) {
-      TokenKeyFiles.in(a.pki());
-      start(a, true).awaitReady();
-      var ticket = a.token("--as=server");
-      b.join(ticket).awaitReady();
-      c.join(ticket).awaitReady();
+      formCluster(a, b, c);
       a.etcdctl("put", "kept", "acknowledged");
       Await.until("a knows its peers", JoiningServer.LIMIT, a::log,
           () -> Files.readString(a.data().resolve("member/peers.json")).contains(c.peerUrl()));
@@ -56,27 +54,39 @@ final class RepairIT {
     }
   }
 
-  @Test
-  void a_server_whose_keys_differ_from_the_majority_repairs_itself() throws IOException, RocksDBException {
+  @ParameterizedTest(name = "initial check: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_server_whose_keys_differ_from_the_majority_repairs_itself(boolean checksInitially)
+      throws IOException, RocksDBException {
     try (var a = new JoiningServer(home, "a"); var b = new JoiningServer(home, "b");
         var c = new JoiningServer(home, "c")) {
-      TokenKeyFiles.in(a.pki());
-      start(a, true).awaitReady();
-      var ticket = a.token("--as=server");
-      b.join(ticket).awaitReady();
-      c.join(ticket).awaitReady();
+      formCluster(a, b, c);
       var old = voter(a, c);
       c.etcdctl("put", "kept", "acknowledged");
       c.stop();
       tamper(c.data().resolve("member/store"));
 
-      c.start("--initial-corrupt-check").awaitLog("found data inconsistency with peers");
+      c.start("--initial-corrupt-check=" + checksInitially).awaitLog("found data inconsistency with peers");
+      Await.until("c is repaired or exits", JoiningServer.LIMIT, c::log,
+          () -> c.log().contains("Moved the damaged data") || !c.isRunning());
+      if (!c.isRunning()) {
+        assertFalse(checksInitially, c::log);
+        c.start(); // as systemd would, if the verdict came after the server was ready
+      }
       c.awaitReady();
       assertNotEquals(old, voter(a, c));
       assertTrue(c.etcdctl("get", "kept").contains("acknowledged"));
       awaitOutput("StoreRepaired", () -> events(b));
       assertEquals("", a.etcdctl("alarm", "list").strip());
     }
+  }
+
+  private static void formCluster(JoiningServer a, JoiningServer b, JoiningServer c) throws IOException {
+    TokenKeyFiles.in(a.pki());
+    start(a, true).awaitReady();
+    var ticket = a.token("--as=server");
+    b.join(ticket).awaitReady();
+    c.join(ticket).awaitReady();
   }
 
   /** Changes a value in a stopped member's store, with valid checksums, as a fault in memory or software would. */

@@ -21,9 +21,9 @@ public final class CorruptionCheck {
   private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
 
   /** The words of etcd, for which runbooks search. */
-  private static final String INCONSISTENT = "found data inconsistency with peers";
+  public static final String INCONSISTENT = "found data inconsistency with peers";
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
-  /** As in etcd, for an alarm that blames no member. */
+  /** The member id in an alarm that blames no member. etcd uses the same. */
   private static final long NOBODY = 0;
 
   private final CorruptionSettings settings;
@@ -44,41 +44,50 @@ public final class CorruptionCheck {
   /**
    * Blocks for the initial check, if there is one, and starts the others.
    *
-   * @return completes when the first periodic check has ended, however
+   * @return completes when the first periodic check has ended, with any verdict
    * @throws IOException if the initial check has found a difference
    */
   public CompletableFuture<Void> start() throws IOException {
-    if (settings.initial()) {
-      requireAgreement();
-    }
+    boolean isConfirmed = settings.initial() && checkInitially() == Verdict.CONFIRMED;
     if (settings.compactionInterval().isPositive()) {
       long compactedTo = compactedTo();
       loop.post(() -> awaitCompaction(compactedTo));
     }
-    return settings.interval().filter(Duration::isPositive).map(interval -> checkEvery(interval, FIRST_RETRY))
-        .orElseGet(() -> CompletableFuture.completedFuture(null));
+    var interval = settings.interval().orElse(Duration.ZERO);
+    if (interval.isPositive() && !isConfirmed) {
+      return checkEvery(interval, FIRST_RETRY);
+    }
+    if (interval.isPositive()) {
+      loop.post(() -> checkAfter(interval, interval, FIRST_RETRY));
+    }
+    return CompletableFuture.completedFuture(null);
   }
 
-  private void requireAgreement() throws IOException {
+  private Verdict checkInitially() throws IOException {
     var result = hashes.compare().exceptionally(CorruptionCheck::failed).join();
     switch (result.verdict()) {
       case CONFIRMED -> LOG.info("initial corruption checking passed; no corruption");
       case OPEN -> LOG.warn("too few members can compare their hashes yet, so this one starts unchecked: {}",
           result.evidence());
-      case OUTVOTED -> throw outvoted(result);
+      case OUTVOTED -> throw new DamagedData(outvoted(result));
       case SPLIT -> throw new IOException(split(result));
     }
+    return result.verdict();
   }
 
   /** A check without a verdict is repeated sooner, but less and less so: each reads all keys. */
   private CompletableFuture<Void> checkEvery(Duration interval, Duration retry) {
-    return check().thenAccept(result -> loop.post(() -> {
+    return check().thenAcceptAsync(result -> {
       boolean isOpen = result.verdict() == Verdict.OPEN;
       var pause = isOpen ? Collections.min(List.of(retry, interval)) : interval;
-      loop.after(pause, () -> {
-        var _ = checkEvery(interval, isOpen ? pause.multipliedBy(2) : FIRST_RETRY);
-      });
-    }));
+      checkAfter(pause, interval, isOpen ? pause.multipliedBy(2) : FIRST_RETRY);
+    }, loop::post);
+  }
+
+  private void checkAfter(Duration pause, Duration interval, Duration retry) {
+    loop.after(pause, () -> {
+      var _ = checkEvery(interval, retry);
+    });
   }
 
   /** @param checked the compaction that the last verdict was about */
@@ -88,8 +97,8 @@ public final class CorruptionCheck {
         awaitCompaction(checked);
         return;
       }
-      var _ = check().thenAccept(result ->
-          loop.post(() -> awaitCompaction(result.verdict() == Verdict.OPEN ? checked : result.compactedTo())));
+      var _ = check().thenAcceptAsync(
+          result -> awaitCompaction(result.verdict() == Verdict.OPEN ? checked : result.compactedTo()), loop::post);
     });
   }
 
@@ -111,9 +120,9 @@ public final class CorruptionCheck {
     }
     if (result.verdict() == Verdict.OUTVOTED) {
       if (!settings.stops()) {
-        return raiseAlarm(hashes.memberId(), String.valueOf(outvoted(result).getMessage()));
+        return raiseAlarm(hashes.memberId(), outvoted(result));
       }
-      faults.fault("this member's keys differ from those of the majority", outvoted(result));
+      faults.fault("this member's keys differ from those of the majority", new DamagedData(outvoted(result)));
     }
     return CompletableFuture.completedFuture(null);
   }
@@ -123,8 +132,8 @@ public final class CorruptionCheck {
     return proposals.submit(new Command.RaiseAlarm(new Alarm(member, Alarm.Kind.CORRUPT)));
   }
 
-  private static DamagedData outvoted(Poll.Result result) {
-    return new DamagedData(INCONSISTENT + ": " + result.evidence() + "; replace this member");
+  private static String outvoted(Poll.Result result) {
+    return INCONSISTENT + ": " + result.evidence() + "; replace this member";
   }
 
   private static String split(Poll.Result result) {

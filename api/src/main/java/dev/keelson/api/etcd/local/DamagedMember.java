@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.local;
 
+import dev.keelson.api.etcd.corruption.CorruptionCheck;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
@@ -33,6 +34,11 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
   /** Whether a member has failed because its store or log is damaged. */
   public static boolean isDamage(Throwable failure) {
     return DamagedData.explains(failure);
+  }
+
+  /** Whether the text of a failure says that the member's files are sound, but its keys differ from the majority's. */
+  public static boolean hasWrongKeys(String damage) {
+    return damage.contains(CorruptionCheck.INCONSISTENT);
   }
 
   public Identity identity() throws DirectoryException {

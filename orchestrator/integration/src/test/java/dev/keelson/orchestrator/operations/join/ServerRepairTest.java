@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
+import dev.keelson.api.etcd.corruption.CorruptionCheck;
 import dev.keelson.api.etcd.local.DamagedMember;
 import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.member.DirectoryException;
@@ -20,6 +21,7 @@ import dev.keelson.orchestrator.storage.ReservedPort;
 import dev.keelson.orchestrator.storage.local.LocalStore;
 import dev.keelson.orchestrator.storage.local.StoreMembers;
 import dev.keelson.serving.lifecycle.Closer;
+import dev.keelson.store.model.DamagedData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,6 +179,21 @@ final class ServerRepairTest {
     var successor = start(0, true);
     successor.ready().get(1, MINUTES);
     assertNotEquals(old, successor.members().selfId());
+  }
+
+  @Test
+  void wrong_keys_are_not_served_again_while_the_repair_is_refused() throws Exception {
+    members.getFirst().close();
+    var repair = repair(0, true);
+    repair.noteFailure(new DamagedData(CorruptionCheck.INCONSISTENT));
+    repair.watch(members.get(1), _ -> { }).close(); // must not erase what was found a moment earlier
+    for (int i = 1; i <= 3; i++) {
+      Files.createDirectory(home.resolve("m0/member/replaced-20260101-00000" + i));
+    }
+
+    var message = String.valueOf(assertThrows(UserError.class, () -> start(0, true)).getMessage());
+    assertTrue(message.matches("found data inconsistency.*3 earlier repairs.*set --auto-repair=false"), message);
+    start(0, false).ready().get(1, MINUTES);
   }
 
   private void assertRefused(boolean enabled, String reason) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -40,6 +41,9 @@ public final class ServerRepair {
   private final RepairFiles files;
   private final RepairRequests requests;
   private final InstantSource clock;
+
+  /** The last failure of the current member. */
+  private volatile Optional<Throwable> lastFailure = Optional.empty();
 
   /** Starts the member of the data directory. */
   @FunctionalInterface
@@ -71,6 +75,7 @@ public final class ServerRepair {
     } else if (files.damage().isPresent()) {
       var answer = replace(PATIENCE_BEFORE_START);
       if (!answer.allows()) {
+        refuseWrongKeys(answer);
         LOG.warn("Trying the damaged data again, because this server cannot repair itself: {}", answer.reason());
       }
     }
@@ -85,8 +90,18 @@ public final class ServerRepair {
     }
   }
 
+  /** Reading a damaged file fails, but wrong keys would be served until the next check has found them again. */
+  private void refuseWrongKeys(RepairAnswer refusal) throws IOException {
+    var damage = files.damage().orElseThrow();
+    if (DamagedMember.hasWrongKeys(damage) && requests.enabled() && !settings.cluster().forced()) {
+      throw new UserError(damage + ". This server cannot repair itself: " + refusal.reason()
+          + ". To start with these keys, for example because a majority needs this server, set --auto-repair=false");
+    }
+  }
+
   /** Remembers a failure of the member if it is damage. Any thread. */
   public void noteFailure(Throwable failure) {
+    lastFailure = Optional.of(failure);
     try {
       if (DamagedMember.isDamage(failure)) {
         files.setDamage(Causes.of(failure));
@@ -148,6 +163,7 @@ public final class ServerRepair {
     new JoinedState(settings.member().name(), settings.cluster().peerUrls(), tlsNames, false).write(dataDirectory);
     damaged.replace(locked, replacement.copy(), grant.successor(), grant.members());
     files.clearDamage();
+    lastFailure = Optional.empty();
     files.setReplacement(replacement.in(Phase.SET_ASIDE));
     LOG.warn("Moved the damaged data to {}; joining again as learner {}", files.directory().resolve(replacement.copy()),
         Long.toHexString(grant.successor()));
@@ -165,6 +181,7 @@ public final class ServerRepair {
    */
   public AutoCloseable watch(RunningMember member, Consumer<String> exit) throws IOException {
     files.clearDamage(); // the operator may have put the files back; otherwise it is found again
+    lastFailure.ifPresent(this::noteFailure); // the member may have failed just now
     return new DamageWatch(member, requests, exit).start();
   }
 
