@@ -16,19 +16,20 @@ public record CorruptionSettings(
   private static final String INTERVAL = "corrupt-check-time";
   private static final String COMPACTION_INTERVAL = "compact-hash-check-time";
   private static final Duration SERVER_INTERVAL = Duration.ofHours(1);
+  private static final Duration DEFAULT_COMPACTION_INTERVAL = Duration.ofMinutes(1);
 
   static CorruptionSettings read(Values values, FeatureGates gates) throws ConfigException {
-    var interval = values.duration(INTERVAL);
-    if (interval.isNegative()) {
-      throw values.wrong(INTERVAL, "expected a duration such as 1h, or 0s for no checks");
-    }
+    // Release 0.2.0 started with any duration, so none is refused.
+    var interval = positiveOr(values.duration(INTERVAL), Duration.ZERO);
     boolean afterCompactions = values.bool("compact-hash-check-enabled") || gates.compactHashCheck();
-    var compactionInterval = afterCompactions ? values.duration(COMPACTION_INTERVAL) : Duration.ZERO;
-    if (afterCompactions && !compactionInterval.isPositive()) {
-      throw values.wrong(COMPACTION_INTERVAL, "expected a positive duration, such as 1m");
-    }
+    var compactionInterval = afterCompactions
+        ? positiveOr(values.duration(COMPACTION_INTERVAL), DEFAULT_COMPACTION_INTERVAL) : Duration.ZERO;
     return new CorruptionSettings(values.bool("initial-corrupt-check") || gates.initialCorruptCheck(),
         Optional.of(interval).filter(_ -> values.isGiven(INTERVAL)), compactionInterval, false);
+  }
+
+  private static Duration positiveOr(Duration given, Duration otherwise) {
+    return given.isPositive() ? given : otherwise;
   }
 
   /** A Kubernetes server checks by default. If it can repair itself, it spares the cluster the alarm. */

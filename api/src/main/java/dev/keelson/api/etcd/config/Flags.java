@@ -214,7 +214,7 @@ final class Flags {
       new Flag("compact-hash-check-enabled", BOOL, "false", FEATURES, HERE,
           "Compare the members' data hashes after compactions."),
       new Flag("compact-hash-check-time", DURATION, "1m", FEATURES, HERE,
-          "Interval between the checks of --compact-hash-check-enabled."),
+          "Interval between the checks of --compact-hash-check-enabled; 0s for the default."),
       new Flag("compaction-batch-limit", NUMBER, "1000", FEATURES, NONE, "Number of revisions per compaction batch."),
       new Flag("compaction-sleep-interval", DURATION, "10ms", FEATURES, NONE, "Pause between compaction batches."),
       new Flag("bootstrap-defrag-threshold-megabytes", NUMBER, "0", FEATURES, NONE,

@@ -124,7 +124,8 @@ class SettingsTest {
     assertEquals(Optional.of(Duration.ZERO), start("--corrupt-check-time=0").forServer(true).corruption().interval());
     assertEquals(new CorruptionSettings(true, Optional.empty(), Duration.ofMinutes(1), false),
         start("--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true").corruption());
-    assertThrows(ConfigException.class, () -> start("--compact-hash-check-enabled", "--compact-hash-check-time=0"));
+    assertEquals(new CorruptionSettings(false, Optional.of(Duration.ZERO), Duration.ofMinutes(1), false),
+        start("--compact-hash-check-enabled", "--compact-hash-check-time=0", "--corrupt-check-time=-1s").corruption());
   }
 
   @Test
