@@ -12,14 +12,10 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.store.model.DamagedData;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -38,8 +34,8 @@ final class CorruptionTest {
   private static final String PUT = "{'key':'aw==','value':'cmlnaHQ='}";
 
   private final Closer parts = new Closer();
-  private final List<String> peers = new ArrayList<>();
   private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
+  private ThreeMembers members;
   private JsonMember healthy;
   private String wrongId;
 
@@ -47,17 +43,12 @@ final class CorruptionTest {
 
   @BeforeEach
   void tamperWithTheThird() throws Exception {
-    for (int i = 0; i < 3; i++) {
-      // Not 127.0.0.1, where an outgoing connection could take the port.
-      try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.50." + (i + 1)))) {
-        peers.add("http://" + free.getInetAddress().getHostAddress() + ":" + free.getLocalPort());
-      }
-    }
-    healthy = start(settings(0, OFTEN));
-    var second = start(settings(1, OFTEN));
+    members = ThreeMembers.onFreePorts(home, "127.0.50");
+    healthy = start(members.settings(0, OFTEN));
+    var second = start(members.settings(1, OFTEN));
     healthy.running().ready().get();
     second.running().ready().get();
-    try (var third = start(settings(2, OFTEN))) {
+    try (var third = start(members.settings(2, OFTEN))) {
       third.running().ready().get();
       third.expect("", "kv/put", PUT, "'revision':'2'");
       second.expect("", "kv/range", "{'key':'aw=='}", "cmlnaHQ=");
@@ -74,7 +65,7 @@ final class CorruptionTest {
 
   @Test
   void the_periodic_check_raises_the_alarm_for_that_member_only() throws Exception {
-    start(settings(2, OFTEN));
+    start(members.settings(2, OFTEN));
 
     assertEquals(List.of(wrongId), awaitAlarms());
     healthy.expect("", "kv/put", PUT, "etcdserver: corrupt cluster");
@@ -83,7 +74,7 @@ final class CorruptionTest {
 
   @Test
   void the_check_after_a_compaction_raises_the_alarm() throws Exception {
-    var wrong = start(settings(2, "--compact-hash-check-enabled", "--compact-hash-check-time=200ms"));
+    var wrong = start(members.settings(2, "--compact-hash-check-enabled", "--compact-hash-check-time=200ms"));
     wrong.running().ready().get();
     healthy.expect("", "kv/compaction", "{'revision':2}", "'revision':'2'");
 
@@ -92,7 +83,7 @@ final class CorruptionTest {
 
   @Test
   void the_initial_check_keeps_it_from_starting() throws Exception {
-    var refused = assertThrows(DamagedData.class, () -> start(settings(2, "--initial-corrupt-check")));
+    var refused = assertThrows(DamagedData.class, () -> start(members.settings(2, "--initial-corrupt-check")));
 
     assertTrue(refused.toString().contains("found data inconsistency with peers"), refused::toString);
     healthy.expect("", "kv/put", PUT, "'revision':'3'");
@@ -100,7 +91,7 @@ final class CorruptionTest {
 
   @Test
   void a_server_that_can_repair_itself_stops_and_the_others_go_on() throws Exception {
-    start(settings(2).forServer(true));
+    start(members.settings(2).forServer(true));
 
     assertInstanceOf(DamagedData.class, fault.get());
     healthy.expect("", "kv/put", PUT, "'revision':'3'");
@@ -113,16 +104,6 @@ final class CorruptionTest {
       alarms = healthy.ask("", "maintenance/alarm", "{}");
     }
     return Pattern.compile("(?<='memberID':')\\d+").matcher(alarms).results().map(MatchResult::group).toList();
-  }
-
-  private Settings settings(int index, String... flags) throws Exception {
-    var words = new ArrayList<>(List.of("--name=m" + index, "--data-dir=" + home.resolve("m" + index),
-        "--listen-client-urls=http://127.0.0.1:0", "--advertise-client-urls=http://127.0.0.1:2379",
-        "--listen-peer-urls=" + peers.get(index), "--initial-advertise-peer-urls=" + peers.get(index),
-        "--election-timeout=2000",
-        "--initial-cluster=m0=%s,m1=%s,m2=%s".formatted(peers.get(0), peers.get(1), peers.get(2))));
-    words.addAll(List.of(flags));
-    return assertInstanceOf(Settings.Request.Start.class, Settings.read(words, Map.of())).settings();
   }
 
   private JsonMember start(Settings settings) throws Exception {

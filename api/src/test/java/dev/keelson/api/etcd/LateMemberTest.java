@@ -2,14 +2,10 @@ package dev.keelson.api.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.auth.Reservation;
-import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.serving.lifecycle.Closer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,7 +15,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LateMemberTest {
   private final Closer parts = new Closer();
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final List<String> peers = new ArrayList<>();
   private final List<String> reserved = new ArrayList<>();
+  private ThreeMembers members;
 
   @TempDir Path home;
 
@@ -47,12 +42,7 @@ final class LateMemberTest {
 
   @BeforeEach
   void choosePorts() throws Exception {
-    for (int i = 0; i < 3; i++) {
-      // Not 127.0.0.1, where an outgoing connection could take the port.
-      try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.49." + (i + 1)))) {
-        peers.add("http://" + free.getInetAddress().getHostAddress() + ":" + free.getLocalPort());
-      }
-    }
+    members = ThreeMembers.onFreePorts(home, "127.0.49");
   }
 
   @Test
@@ -121,12 +111,7 @@ final class LateMemberTest {
   }
 
   private RunningMember start(int index) throws Exception {
-    var request = Settings.read(List.of("--name=m" + index, "--data-dir=" + home.resolve("m" + index),
-        "--listen-client-urls=http://127.0.0.1:0", "--advertise-client-urls=http://127.0.0.1:2379", "--bcrypt-cost=4",
-        "--listen-peer-urls=" + peers.get(index), "--initial-advertise-peer-urls=" + peers.get(index),
-        "--election-timeout=2000",
-        "--initial-cluster=m0=%s,m1=%s,m2=%s".formatted(peers.get(0), peers.get(1), peers.get(2))), Map.of());
-    return parts.add(RunningMember.start(assertInstanceOf(Settings.Request.Start.class, request).settings(),
+    return parts.add(RunningMember.start(members.settings(index, "--bcrypt-cost=4"),
         new Reservation(List.copyOf(reserved), _ -> index != 2, false), (_, _) -> { }));
   }
 

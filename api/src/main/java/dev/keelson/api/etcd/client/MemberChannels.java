@@ -42,8 +42,6 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   private final AtomicInteger turn = new AtomicInteger();
   private final AtomicLong reconnectedNanos = new AtomicLong(time.monotonicNanos());
   private volatile Map<URI, ManagedChannel> byEndpoint = Map.of();
-  /** The values of {@link #byEndpoint}. */
-  private volatile List<ManagedChannel> channels = List.of();
   private boolean closed;
 
   private MemberChannels(RemoteSettings remote, ClientTls tls, int receiveBytesMax) {
@@ -79,8 +77,11 @@ public final class MemberChannels extends Channel implements AutoCloseable {
       next.put(url, requireNonNullElseGet(former.remove(url), () -> connect(url)));
     }
     byEndpoint = next;
-    channels = List.copyOf(next.values());
     former.values().forEach(ManagedChannel::shutdown);
+  }
+
+  private List<ManagedChannel> channels() {
+    return List.copyOf(byEndpoint.values());
   }
 
   private ManagedChannel connect(URI url) {
@@ -104,7 +105,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
     long deadline = time.monotonicNanos() + timeout.toNanos();
     reconnect();
     while (true) {
-      var all = channels;
+      var all = channels();
       var states = all.stream().map(channel -> channel.getState(true)).toList();
       if (states.contains(ConnectivityState.READY)) {
         return;
@@ -126,7 +127,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
 
   @Override
   public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-    var all = channels;
+    var all = channels();
     var connected = all.stream().filter(channel -> channel.getState(true) == ConnectivityState.READY).toList();
     if (connected.size() < all.size()) {
       reconnect();
@@ -145,7 +146,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
     long last = reconnectedNanos.get();
     long now = time.monotonicNanos();
     if (now - last > RECONNECT_INTERVAL.toNanos() && reconnectedNanos.compareAndSet(last, now)) {
-      channels.forEach(ManagedChannel::resetConnectBackoff);
+      channels().forEach(ManagedChannel::resetConnectBackoff);
     }
   }
 
@@ -157,12 +158,12 @@ public final class MemberChannels extends Channel implements AutoCloseable {
 
   @Override
   public String authority() {
-    return channels.getFirst().authority();
+    return channels().getFirst().authority();
   }
 
   @Override
   public synchronized void close() {
     closed = true;
-    channels.forEach(ManagedChannel::shutdownNow);
+    channels().forEach(ManagedChannel::shutdownNow);
   }
 }
