@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class ControlLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
 
+  /** With the usual backoff, these attempts take about five seconds. */
+  private static final int STALE_FAILURES_MAX = 10;
+
   private final Controller controller;
   private final WorkQueue<ObjectKey> queue;
   private final QueueMetrics metrics;
@@ -177,7 +180,7 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  /** Conflicts and deleted objects are routine: they only mean that the cache was stale. */
+  /** Conflicts, and a missing object for a few seconds, are routine: they only mean that the cache was stale. */
   private void report(ObjectKey key, RuntimeException cause) {
     switch (cause) {
       case Refusal refusal when refusal.reason() == Reason.CONFLICT || isDeleted(key, refusal) ->
@@ -189,8 +192,9 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  private static boolean isDeleted(ObjectKey key, Refusal refusal) {
-    return refusal.reason() == Reason.NOT_FOUND
+  /** If the failure lasts, what is missing is another object with the same name. */
+  private boolean isDeleted(ObjectKey key, Refusal refusal) {
+    return refusal.reason() == Reason.NOT_FOUND && queue.failures(key) <= STALE_FAILURES_MAX
         && refusal.details().filter(details -> details.name().equals(key.name())).isPresent();
   }
 }

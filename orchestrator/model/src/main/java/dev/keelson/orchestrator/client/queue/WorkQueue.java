@@ -81,6 +81,16 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
+  /** How often the work for this key has failed since it last succeeded. */
+  public int failures(K key) {
+    lock.lock();
+    try {
+      return failures.getOrDefault(key, 0);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** The work has succeeded: the next failure is the first again. */
   public void forget(K key) {
     lock.lock();
