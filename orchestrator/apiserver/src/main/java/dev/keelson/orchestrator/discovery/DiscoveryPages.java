@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The discovery pages, by path without a trailing slash. They are created again on the first request after the registry
@@ -16,7 +17,7 @@ public final class DiscoveryPages {
   private final Supplier<Registry> registry;
   private final Supplier<List<AggregatedVersion>> others;
   private final String serverAddress;
-  private final AtomicReference<DiscoveryDocuments> documents;
+  private final AtomicReference<@Nullable DiscoveryDocuments> documents = new AtomicReference<>();
 
   /**
    * Makes all documents.
@@ -30,14 +31,17 @@ public final class DiscoveryPages {
     this.registry = registry;
     this.others = others;
     this.serverAddress = serverAddress;
-    this.documents = new AtomicReference<>(DiscoveryDocuments.of(registry.get(), others.get(), serverAddress));
   }
 
   private DiscoveryDocuments documents() {
     var now = registry.get();
     var beside = others.get();
-    return documents.updateAndGet(made -> made.registry() == now && made.others().equals(beside)
-        ? made : DiscoveryDocuments.of(now, beside, serverAddress));
+    var made = documents.get();
+    if (made == null || made.registry() != now || !made.others().equals(beside)) {
+      made = DiscoveryDocuments.of(now, beside, serverAddress);
+      documents.set(made);
+    }
+    return made;
   }
 
   public List<String> paths() {

@@ -45,8 +45,8 @@ public final class OpenApi {
     return new OpenApi(registry, neighbours, schema, Descriptions.read());
   }
 
-  /** The documents of other resources. */
-  public OpenApi of(Supplier<Registry> other) {
+  /** Returns the documents for the resources of another registry. */
+  public OpenApi withRegistry(Supplier<Registry> other) {
     return new OpenApi(other, neighbours, schema, descriptions);
   }
 

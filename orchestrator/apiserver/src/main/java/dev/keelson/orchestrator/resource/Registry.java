@@ -11,12 +11,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** All resources that the server knows at one moment. Immutable. */
 public final class Registry {
   private final List<Resource> builtIn;
   private final RuntimeConfig config;
-  private final Registry listed;
+  private final List<Resource> custom;
 
   private final SequencedMap<GroupVersion, Map<String, Resource>> byVersion = new LinkedHashMap<>();
 
@@ -26,9 +27,13 @@ public final class Registry {
   private final Map<String, List<Resource>> servedByPlace;
   private final Map<String, Map<String, Resource>> storedByGroup = new HashMap<>();
 
+  /** Built on first use, because a chart may replace the registry once for each of its definitions. */
+  private @Nullable Registry listed;
+
   private Registry(List<Resource> builtIn, RuntimeConfig config, List<Resource> custom) {
     this.builtIn = builtIn;
     this.config = config;
+    this.custom = List.copyOf(custom);
     for (var resource : builtIn) {
       if (resource.isStored()) {
         byPlace.putIfAbsent(resource.place().path(), resource);
@@ -49,8 +54,6 @@ public final class Registry {
         storedByGroup.computeIfAbsent(stored.group(), _ -> new HashMap<>()).putIfAbsent(stored.plural(), stored));
     this.servedByPlace = byVersion.values().stream().flatMap(resources -> resources.values().stream())
         .collect(Collectors.groupingBy(resource -> resource.place().path(), Collectors.toUnmodifiableList()));
-    this.listed = config.listsRemoved() ? this : new Registry(
-        builtIn.stream().filter(resource -> !resource.has(Trait.ALIAS)).toList(), config.listingRemoved(true), custom);
   }
 
   /** Built-in resources cannot be replaced. */
@@ -73,7 +76,11 @@ public final class Registry {
   }
 
   /** What discovery shows to most clients. It may lack the versions that Kubernetes has removed. */
-  public Registry listed() {
+  public synchronized Registry listed() {
+    if (listed == null) {
+      var current = builtIn.stream().filter(resource -> !resource.has(Trait.ALIAS)).toList();
+      listed = listsAll() ? this : new Registry(current, config.listingRemoved(true), custom);
+    }
     return listed;
   }
 

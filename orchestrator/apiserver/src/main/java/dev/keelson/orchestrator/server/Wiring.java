@@ -387,7 +387,7 @@ final class Wiring {
     var documents = keys.derive(now -> new IssuerDocuments(settings.access().issuer(),
         "https://" + settings.advertised() + IssuerDocuments.KEYS_PATH, now.tokens().verifying()));
     var described = OpenApi.of(catalog::registry, availability::described, schema);
-    var openApi = ByClient.of(catalog::registry, registry -> new OpenApiPages(described.of(registry)));
+    var openApi = ByClient.of(catalog::registry, registry -> new OpenApiPages(described.withRegistry(registry)));
     var healthz = new HealthPage("/healthz", withStoreChecks(live));
     var livez = new HealthPage("/livez", live);
     var readyz = new HealthPage("/readyz", withStoreChecks(ready));
