@@ -160,7 +160,7 @@ public final class TokenIssuer {
     }
   }
 
-  /** As Kubernetes, with sorted names. Nimbus would write a single audience as a string, which Vault refuses. */
+  /** Sorts the names, like Kubernetes. Nimbus would write a single audience as a string, which Vault refuses. */
   private static Base64URL encode(Map<String, Object> members) {
     return Base64URL.encode(JSONObjectUtils.toJSONString(new TreeMap<>(members)));
   }

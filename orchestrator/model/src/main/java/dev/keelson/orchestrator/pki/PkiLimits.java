@@ -26,7 +26,7 @@ public final class PkiLimits {
   /** What every OIDC relying party can verify; ES256 tokens some still refuse. */
   static final int TOKEN_KEY_BITS = 2_048;
 
-  /** As kubeadm's. */
+  /** The size of the RSA key in an administrator's kubeconfig. kubeadm uses the same. */
   static final int PERSONAL_KEY_BITS = 2_048;
 
   /** Three servers that start at once make some ten keys in less than a second each. */

@@ -44,7 +44,7 @@ public final class SchemaCheck {
     return withExtensions(errors, object, old);
   }
 
-  /** As in Kubernetes, the list types do not bind an object that already violates any of them. */
+  /** Adds the errors of embedded resources and list types. Kubernetes accepts duplicates if the old object had any. */
   private List<FieldError> withExtensions(List<FieldError> errors, JsonNode object, JsonNode old) {
     walk("", object, old, schema, errors, embedded(errors));
     var duplicates = duplicates(object, old);

@@ -26,7 +26,7 @@ public final class CustomObjects implements ObjectRegistry {
     this.resource = resource;
   }
 
-  /** Gives the object its form of today. Returns whether it was stored in another form or version. */
+  /** Prunes and defaults the object by the current schema. Returns whether it was stored in another form or version. */
   private boolean renew(ObjectNode object) {
     return StoredForm.update(object, resource)
         || !ApiObject.of(object).apiVersion().equals(resource.version().toString());

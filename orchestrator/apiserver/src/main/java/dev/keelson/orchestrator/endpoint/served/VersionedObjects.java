@@ -40,7 +40,7 @@ public record VersionedObjects(CustomObjects stored, Versions versions) implemen
     return versions.fromStored(stored.preview(toStored(object)));
   }
 
-  /** A write cannot store the default of a field that the client's version lacks, and must not be repeated for it. */
+  /** True only if a write would change the stored object. It cannot store a default that the client's version lacks. */
   @Override
   public boolean isStale(ObjectNode old) {
     return stored.isStale(old) || stored.outdated(old).filter(there -> !Trees.same(there, toStored(old))).isPresent();

@@ -35,12 +35,12 @@ public enum ApiApproval {
     return Url.problems(annotation).isEmpty() && !Url.parse(annotation).host().isEmpty() ? APPROVED : INVALID;
   }
 
-  /** Of the condition KubernetesAPIApprovalPolicyConformant. */
+  /** The reason in the condition KubernetesAPIApprovalPolicyConformant. */
   public String reason() {
     return reason;
   }
 
-  /** Of the condition, or of the validation error. */
+  /** The message of that condition. A validation error has the same text. */
   public String message(String annotation) {
     var rule = "protected groups must have approval annotation \"" + ANNOTATION + "\"";
     var source = ", see https://github.com/kubernetes/enhancements/pull/1111";
