@@ -29,7 +29,7 @@ suites_covering() {
     orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover volumes conformance ;;
     orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes upgrade sites conformance ;;
     setup/*) echo api install failover volumes upgrade sites ;;
-    localcluster/* | images/*) echo nodes install tutorials failover ;;
+    localcluster/* | images/*) echo nodes install tutorials failover conformance ;;
     console/*) echo console ;;
     bench/*[Cc]ampaign* | bench/src/main/c/*) echo failover ;;
     bench/*) echo nodes ;;
@@ -61,7 +61,7 @@ tags_of_classes() {
   done | sort -u
 }
 
-# The suites that are about a file's subject. Empty if none is more so than the others that cover it.
+# The suites that are about a file's subject. Empty if no suite is specific to the file.
 suites_aimed_at() {
   case $1 in
     acceptance/* | bench/* | docs/* | */src/test/*) ;;
@@ -71,7 +71,7 @@ suites_aimed_at() {
     agent/*/volume/* | orchestrator/operations/*/volume/*) echo volumes ;;
     orchestrator/*/upgrade/* | setup/*/upgrade/* | dist/src/main/package/upgrade*) echo upgrade ;;
     orchestrator/*/witness/* | orchestrator/*/tunnel/*) echo sites ;;
-    orchestrator/apiserver/*) echo api ;;
+    orchestrator/apiserver/*) echo api conformance ;;
   esac
 }
 

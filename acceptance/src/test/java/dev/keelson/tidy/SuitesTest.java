@@ -96,6 +96,7 @@ final class SuitesTest {
       "agent/src/main/java/fencing/Guard.java, failover",
       "agent/src/main/java/volume/A.java console/a README.md, console volumes",
       "etcdutl/A.java, store tutorials",
+      "orchestrator/apiserver/src/main/java/A.java, api conformance",
       "README.md, " + ALL})
   void ci_picks_among_the_suites_that_the_newest_commits_affect(String files, String suites) throws IOException {
     // An old commit, one for each file, and then empty ones, each with another hash.
