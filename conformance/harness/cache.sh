@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Gets other projects' programs and sources into the user's cache. Nothing is installed.
+# Gets other projects' programs and sources into the user's cache.
 
 readonly cache=${XDG_CACHE_HOME:-$HOME/.cache}/keelson/conformance
 
@@ -93,5 +93,5 @@ with_go() {
     GOFLAGS=-buildvcs=false "${roots[0]}/bin/go" "$3" -gcflags='all=-N -l -dwarf=false' "${@:4}"
 }
 
-# The client of Keelson's own release. Suites with an API server need it.
+# Suites with an API server need it.
 prepare_kubectl() { cached kubectl debian_packages unstable '^kubectl$' kubectl; }

@@ -29,7 +29,8 @@ Usage: ./dev conformance [OPTION ...] [NAME ...]
 Runs other projects' test suites and programs against the built product (default: all), and writes the counts to
 docs/reference/conformance.md and the README. Logs go to target/conformance. The suites come from Debian and
 conda-forge, and are built once in $cache.
-Delete that directory to get newer versions.
+Delete that directory to get newer versions. As root, it also installs the Debian packages that a suite needs on this
+machine, such as PostgreSQL; for other users it names them.
 
   --reference   Run against the real etcd and kube-apiserver instead, with hollow nodes. Implies --no-page.
   --only=REGEX  Run only the tests with matching names, as the suite itself matches them. Implies --no-page.
@@ -113,6 +114,11 @@ conformance_suite() (
   [[ -z $page ]] || write_page "$name" "$(versions)" "$work/verdicts"
   ! grep '^failed' "$work/verdicts" | cut -f 2 | sed 's/^/  failed: /' >&2
 )
+
+# need_installed COMMAND:PACKAGE...: for a suite's prepare. Skips the suite if the packages cannot be installed.
+need_installed() {
+  (need_packages "$@") || { summary='skipped: Debian packages are missing; see above' && exit $could_not_run; }
+}
 
 # Prints why the suite cannot run on this machine, or fails.
 obstacle() {

@@ -17,7 +17,7 @@ record() {
 check() {
   local test outcome
   for test; do
-    [[ ${test//_/ } =~ ${only:-} ]] || continue
+    [[ $test =~ ${only:-} || ${test//_/ } =~ ${only:-} ]] || continue
     outcome=passed
     set +e
     (

@@ -55,7 +55,7 @@ start_api() {
     start_kubernetes "$home"
   else
     spawn server "$product/bin/keelson" server --data-dir="$home" --advertise-address=$api_address \
-      --write-kubeconfig="$KUBECONFIG"
+      --write-kubeconfig="$KUBECONFIG" --list-removed-versions=false # as on a new cluster
     await test -s "$KUBECONFIG"
   fi
   await kubectl get serviceaccount default
@@ -93,7 +93,7 @@ start_hollow_cluster() {
   await grep -q 'all nodes are registered' "$work/hollow.log"
 }
 
-# start_nodes [DIRECTORY...]: three real nodes, which can pull the sample images, and those that cached_image has
+# start_nodes [DIRECTORY...]: three real nodes, which can pull the sample images, and those that finish_image has
 # built in these directories. The real control plane gets hollow nodes instead.
 start_nodes() {
   local storage=$checkout/target/conformance/images image

@@ -4,7 +4,7 @@ needs='api conda'
 tests_min=6
 
 prepare() {
-  need_packages git:git redis-server:redis-server
+  need_installed git:git redis-server:redis-server
   prepare_kubectl
   cached argocd conda_programs argocd-cli=3.4.3
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # the harness reads the settings, and sets the other variables
-title="kubectl of Keelson's own release, on hollow nodes"
+title="Debian's newest kubectl, on hollow nodes"
 needs=api
 tests_min=10
 
@@ -11,6 +11,7 @@ run() {
   start_hollow_cluster
   check apply_and_diff validation server_side_apply rollout_and_undo get_and_describe \
     every_kind_is_listed_and_explained custom_resources authorization drain delete
+  [[ -n $reference ]] || check a_removed_version_is_applied
 }
 
 in_time() { kubectl "$@" --timeout="${patience_seconds}s"; }
@@ -79,7 +80,7 @@ custom_resources() {
 
 authorization() {
   local account=system:serviceaccount:default:default
-  refuses no kubectl auth can-i list pods --as=$account
+  [[ $(kubectl auth can-i list pods --as=$account || true) == no ]]
   kubectl create role reader --verb=list --resource=pods
   kubectl create rolebinding reader --role=reader --serviceaccount=default:default
   await kubectl get pods --as=$account
@@ -97,4 +98,11 @@ drain() {
 delete() {
   in_time delete --cascade=foreground -f "$files/web.yaml"
   prints '' kubectl get replicasets,pods -o name
+}
+
+# Kubernetes refuses this manifest. Keelson must recognize kubectl, because it lists the version for no other client.
+a_removed_version_is_applied() {
+  kubectl apply -f - <<<'{"apiVersion": "policy/v1beta1", "kind": "PodDisruptionBudget", "metadata": {"name": "old"},
+    "spec": {"minAvailable": 1}}'
+  prints 1 kubectl get poddisruptionbudgets.v1.policy old -o 'jsonpath={.spec.minAvailable}'
 }

@@ -45,6 +45,7 @@ drift_is_corrected() {
 }
 
 resources_are_destroyed() {
+  kubectl get namespace shop
   tofu destroy -auto-approve -var=release=2
   refuses NotFound kubectl get namespace shop
 }

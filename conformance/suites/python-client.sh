@@ -4,7 +4,7 @@ needs=nodes
 tests_min=46
 
 prepare() {
-  need_packages /usr/bin/python3:python3 busybox:busybox-static
+  need_installed /usr/bin/python3:python3 busybox:busybox-static
   prepare_kubectl
   cached python-client debian_source trixie python-kubernetes
   cached python-client-libraries python_libraries python3-{kubernetes,pytest,pytest-timeout}

@@ -5,7 +5,7 @@ readonly image_sources=$cache/kubernetes-sources/src/k8s.io/kubernetes/test/imag
 
 prepare_e2e_images() {
   local image
-  need_packages busybox:busybox-static cc:gcc /usr/include/stdio.h:libc6-dev
+  need_installed busybox:busybox-static cc:gcc /usr/include/stdio.h:libc6-dev
   for image in agnhost nautilus nonroot nonewprivs httpd etcd sample_apiserver; do
     cached "kubernetes-image-$image" "${image}_image"
   done

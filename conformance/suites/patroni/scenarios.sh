@@ -3,13 +3,14 @@
 tests_min=69
 
 prepare() {
-  need_packages /usr/bin/python3:python3 /usr/lib/postgresql:postgresql pgrep:procps
+  need_installed /usr/bin/python3:python3 "$(postgres_programs)/initdb:postgresql" pgrep:procps
   [[ $needs != api ]] || prepare_kubectl
   cached patroni debian_source trixie patroni
   cached patroni-libraries python_libraries patroni python3-{behave,coverage,etcd,psycopg2}
 }
 
-postgres_programs() { printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1; }
+# The directory of the newest server. A client alone has such a directory too, but without initdb.
+postgres_programs() { dirname /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1; }
 
 versions() { echo "Patroni $(version_of patroni patroni), PostgreSQL $(postgres_programs | cut -d / -f 5)"; }
 

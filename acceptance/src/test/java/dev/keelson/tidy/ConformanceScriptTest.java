@@ -76,13 +76,19 @@ final class ConformanceScriptTest {
   @Test
   void a_build_is_kept_only_if_it_was_complete() throws IOException {
     define("""
-        build() { echo >>../../../builds; test -e ../../../mended; true; }
+        build() { echo >>../../../builds; test -e ../../../fixed; true; }
         prepare() { cached sample build; }; run() { check true true; }""");
     expect(1, "failed before its tests", conformance(""));
-    Files.createFile(copy.resolve("mended"));
+    Files.createFile(copy.resolve("fixed"));
     expect(0, "2 passed", conformance(""));
     expect(0, "2 passed", conformance(""));
     assertEquals(2, Files.readAllLines(copy.resolve("builds")).size());
+  }
+
+  @Test
+  void a_suite_whose_packages_cannot_be_installed_is_skipped() throws IOException {
+    define("need_packages() { die no; }; prepare() { need_installed a:b; }; run() { check true true; }");
+    expect(3, "skipped: Debian packages are missing", conformance(""));
   }
 
   @Test
