@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.IntStream;
 
 /** Generates a CustomResourceDefinition with a random schema, and episodes for it, from its number and the seed. */
@@ -24,7 +23,7 @@ final class CustomEpisodes {
   private CustomEpisodes(int number, long seed) {
     kind = "Custom" + number;
     group = "g" + number + ".example.org";
-    random = new RandomValues(new Random(kind.hashCode() * 0x9E3779B97F4A7C15L + seed));
+    random = RandomValues.seeded(kind, seed);
     spec = RandomSchema.of(random, 3);
     status = RandomSchema.of(random, 1 + random.below(2));
     separateStatus = random.chance(70);

@@ -7,7 +7,6 @@ import dev.keelson.orchestrator.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** Generates an episode from its kind, its number and the seed of the run, and from nothing else. */
 final class EpisodeGenerator {
@@ -28,7 +27,7 @@ final class EpisodeGenerator {
   private EpisodeGenerator(Subject subject, int number, long seed) {
     this.subject = subject;
     this.name = "e" + number;
-    this.random = new RandomValues(new Random((subject.id() + "/" + number).hashCode() * 0x9E3779B97F4A7C15L + seed));
+    this.random = RandomValues.seeded(subject.id() + "/" + number, seed);
     this.mutator = new Mutator(random);
     var objects = subject.entry().path("objects");
     var header = Json.object().put("apiVersion", subject.kind().apiVersion()).put("kind", subject.kind().kind());

@@ -40,6 +40,11 @@ final class RandomValues {
     this.random = random;
   }
 
+  /** The values depend only on the name and the seed, so that one episode can be replayed alone. */
+  static RandomValues seeded(String name, long seed) {
+    return new RandomValues(new Random(name.hashCode() * 0x9E3779B97F4A7C15L + seed));
+  }
+
   static List<Field> fields(StructShape struct) {
     boolean isObject = struct.field("metadata").isPresent();
     return struct.fields().stream().filter(field -> !NEVER_SET.contains(struct.type() + "." + field.name()))

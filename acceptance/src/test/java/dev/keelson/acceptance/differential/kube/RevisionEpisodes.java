@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
 
 /**
  * Generates an episode whose CustomResourceDefinition changes under its object. The definition has two versions, which
@@ -26,7 +25,7 @@ final class RevisionEpisodes {
   private RevisionEpisodes(int number, long seed) {
     kind = "Revised" + number;
     group = "r" + number + ".example.org";
-    random = new RandomValues(new Random(kind.hashCode() * 0x9E3779B97F4A7C15L + seed));
+    random = RandomValues.seeded(kind, seed);
   }
 
   static Episode generate(int number, long seed) {
