@@ -2,6 +2,7 @@ package dev.keelson.api.etcd;
 
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.LeadershipListener;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -55,6 +56,14 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
         case Ending.Fault(String what, Throwable cause) -> fault.accept(what, cause);
         case Ending.Expelled _ -> fault.accept("this member was removed", new IllegalStateException(EXPELLED));
       }
+    });
+  }
+
+  /** Completes with the first reason to exit, for a start that would otherwise go on waiting. */
+  CompletableFuture<IOException> asFailure() {
+    return first.thenApply(ending -> switch (ending) {
+      case Ending.Fault fault -> new IOException(fault.sentence(), fault.cause());
+      case Ending.Expelled _ -> new IOException(EXPELLED);
     });
   }
 

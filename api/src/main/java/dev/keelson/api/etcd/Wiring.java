@@ -254,7 +254,7 @@ final class Wiring {
   private void takeOver(Store store, Replica replica) throws IOException {
     Optional<Path> database = directory.etcdDatabase();
     if (database.isPresent()) {
-      new Takeover(identity, store, replica, requestTimeout()).run(database.get());
+      new Takeover(identity, store, replica, requestTimeout(), exitCauses.asFailure()).run(database.get());
     }
   }
 

@@ -38,13 +38,21 @@ public final class Takeover {
   private final Store store;
   private final Replica replica;
   private final Duration timeout;
+  private final CompletableFuture<IOException> stopped;
 
-  /** {@code timeout} applies to each attempt; the number of attempts is unlimited. */
-  public Takeover(Identity identity, Store store, Replica replica, Duration timeout) {
+  /**
+   * Prepares an import.
+   *
+   * @param timeout applies to each attempt; the number of attempts is unlimited
+   * @param stopped completes with the reason if the member cannot go on, which ends the import
+   */
+  public Takeover(
+      Identity identity, Store store, Replica replica, Duration timeout, CompletableFuture<IOException> stopped) {
     this.identity = identity;
     this.store = store;
     this.replica = replica;
     this.timeout = timeout;
+    this.stopped = stopped;
   }
 
   /** Reads the database, which no process may have open. Throws if retrying would not help. */
@@ -212,16 +220,19 @@ public final class Takeover {
   }
 
   /** The command is idempotent, so it can be retried. */
-  private static void untilDone(Supplier<CompletableFuture<?>> step) {
-    while (true) {
+  private void untilDone(Supplier<CompletableFuture<?>> step) {
+    while (!stopped.isDone()) {
       try {
-        step.get().join();
-        return;
+        CompletableFuture.anyOf(step.get(), stopped).join();
+        if (!stopped.isDone()) {
+          return;
+        }
       } catch (CompletionException transientFailure) {
         refuseHopeless(transientFailure.getCause());
         LOG.info("waiting for the other members: {}", String.valueOf(transientFailure.getMessage()));
       }
     }
+    throw new UncheckedIOException(stopped.join().getMessage(), stopped.join());
   }
 
   private static void refuseHopeless(@Nullable Throwable cause) {
