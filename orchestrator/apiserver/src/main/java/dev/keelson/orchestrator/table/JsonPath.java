@@ -1,16 +1,27 @@
 package dev.keelson.orchestrator.table;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * The subset of JSONPath that columns use: {@code .spec.a}, {@code ['a.b']}, {@code [0]}, {@code [*]} and {@code
- * [?(@.type=="Ready")]}. Unsupported expressions find nothing.
+ * The subset of JSONPath that columns use: {@code .spec.a}, {@code ['a.b']}, {@code ..a}, {@code [0]}, {@code [*]},
+ * {@code [-2:]}, and filters such as {@code [?(@.type=="Ready")]}. Unsupported expressions find nothing.
  */
 final class JsonPath {
   /** A path is a few steps; a longer one is no column. */
   private static final int CHARACTERS_MAX = 1_000;
+
+  /** Each {@code ..} multiplies the matches, and only the first is shown. */
+  private static final int MATCHES_MAX = 10_000;
+
+  private static final Pattern SLICE = Pattern.compile("(-?\\d{1,9})?:(-?\\d{1,9})?");
+  private static final Pattern FILTER = Pattern.compile("\\?\\(\\s*@([^!<>=]*)(?:([!<>=]=|[<>])(.*))?\\)");
 
   private sealed interface Step {
     record Name(String name) implements Step {}
@@ -19,8 +30,14 @@ final class JsonPath {
 
     record All() implements Step {}
 
-    /** Items of which a field has a value. */
-    record Where(List<String> field, String value) implements Step {}
+    /** A negative bound counts from the end. */
+    record Slice(int from, int to) implements Step {}
+
+    /** The value and all objects and lists within it. */
+    record Descendants() implements Step {}
+
+    /** The items whose field compares so with the value. Without an operator, those that have the field. */
+    record Where(JsonPath field, String operator, String value) implements Step {}
   }
 
   private final List<Step> steps;
@@ -33,6 +50,10 @@ final class JsonPath {
     var steps = new ArrayList<Step>();
     var rest = text.length() > CHARACTERS_MAX ? "" : unwrapped(text.strip());
     while (!rest.isEmpty()) {
+      if (rest.startsWith("..")) {
+        steps.add(new Step.Descendants());
+        rest = rest.substring(rest.startsWith("..[") ? 2 : 1);
+      }
       var end = rest.startsWith("[") ? closing(rest) : nameEnd(rest);
       var step = rest.substring(0, end);
       steps.add(step.startsWith("[") ? bracket(step.substring(1, Math.max(end - 1, 1)).strip()) : name(step));
@@ -56,13 +77,16 @@ final class JsonPath {
   /** Behind the bracket that ends the first one, quotes apart. */
   private static int closing(String rest) {
     var quote = '\0';
+    int depth = 1;
     for (var i = 1; i < rest.length(); i++) {
       var letter = rest.charAt(i);
       if (quote != '\0') {
         quote = letter == quote ? '\0' : quote;
       } else if (letter == '\'' || letter == '"') {
         quote = letter;
-      } else if (letter == ']') {
+      } else if (letter == '[') {
+        depth++;
+      } else if (letter == ']' && --depth == 0) {
         return i + 1;
       }
     }
@@ -75,24 +99,24 @@ final class JsonPath {
   }
 
   private static Step bracket(String inside) {
-    if (inside.equals("*") || inside.equals(":")) {
+    if (inside.equals("*")) {
       return new Step.All();
     }
-    if (inside.startsWith("?(") && inside.endsWith(")")) {
-      return where(inside.substring(2, inside.length() - 1));
+    var filter = FILTER.matcher(inside);
+    if (filter.matches()) {
+      return new Step.Where(parse(filter.group(1)), requireNonNullElse(filter.group(2), ""),
+          unquoted(requireNonNullElse(filter.group(3), "").strip()));
+    }
+    var slice = SLICE.matcher(inside);
+    if (slice.matches()) {
+      return new Step.Slice(slice.group(1) == null ? 0 : Integer.parseInt(slice.group(1)),
+          slice.group(2) == null ? Integer.MAX_VALUE : Integer.parseInt(slice.group(2)));
     }
     try {
       return new Step.Index(Integer.parseInt(inside));
     } catch (NumberFormatException notAnIndex) {
       return new Step.Name(unquoted(inside));
     }
-  }
-
-  private static Step where(String condition) {
-    var equals = condition.indexOf("==");
-    var field = equals < 0 ? condition : condition.substring(0, equals).strip();
-    var names = List.of(field.replaceFirst("^@\\.", "").split("\\."));
-    return new Step.Where(names, equals < 0 ? "" : unquoted(condition.substring(equals + 2).strip()));
   }
 
   private static String unquoted(String text) {
@@ -117,16 +141,44 @@ final class JsonPath {
       case Step.Name(var name) -> addIfThere(node.path(name), next);
       case Step.Index(var index) -> addIfThere(node.path(index < 0 ? node.size() + index : index), next);
       case Step.All _ -> node.forEach(next::add);
-      case Step.Where(var field, var value) -> node.forEach(item -> {
-        var tested = item;
-        for (var name : field) {
-          tested = tested.path(name);
-        }
-        if (tested.asText().equals(value)) {
-          next.add(item);
-        }
-      });
+      case Step.Slice(var from, var to) -> IntStream.range(bound(from, node), bound(to, node))
+          .forEach(index -> addIfThere(node.path(index), next));
+      case Step.Descendants _ -> addDescendants(node, next);
+      case Step.Where where -> node.valueStream().filter(item -> holds(where, item)).forEach(next::add);
     }
+  }
+
+  private static int bound(int index, JsonNode list) {
+    return Math.clamp(index < 0 ? list.size() + index : index, 0, list.size());
+  }
+
+  private static void addDescendants(JsonNode node, List<JsonNode> next) {
+    if (node.isContainerNode() && next.size() < MATCHES_MAX) {
+      next.add(node);
+      node.forEach(inner -> addDescendants(inner, next));
+    }
+  }
+
+  private static boolean holds(Step.Where where, JsonNode item) {
+    var found = where.field().find(item);
+    if (found.isEmpty()) {
+      return false;
+    }
+    int order = compare(found.getFirst(), where.value());
+    return switch (where.operator()) {
+      case "==" -> order == 0;
+      case "!=" -> order != 0;
+      case "<" -> order < 0;
+      case "<=" -> order <= 0;
+      case ">" -> order > 0;
+      case ">=" -> order >= 0;
+      default -> true;
+    };
+  }
+
+  private static int compare(JsonNode field, String value) {
+    return field.isNumber() && value.matches("-?\\d+(\\.\\d+)?")
+        ? field.decimalValue().compareTo(new BigDecimal(value)) : field.asText().compareTo(value);
   }
 
   private static void addIfThere(JsonNode node, List<JsonNode> next) {

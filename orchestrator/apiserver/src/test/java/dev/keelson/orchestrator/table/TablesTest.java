@@ -202,6 +202,27 @@ final class TablesTest {
     JsonPath.parse(path).find(Yaml.node("{a: {b: 1}}"));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      .l[?(@.h!="a")].h       | b c
+      .l[?(@.h == 'a=>b')].h  | ``
+      .l[?(@.n>2)].h          | b
+      .l[?(@.n <= 2)].h       | a
+      .l[?(@.n)].h            | a b
+      .l[?(@.x[0]=="p")].h    | c
+      .l[?(@.n~2)].h          | ``
+      .l[-1:].h               | c
+      .l[0:2].h               | a b
+      .l[:-2].h               | a
+      .l[:].h                 | a b c
+      ..h                     | a b c
+      .l..x[0]                | p
+      """)
+  void a_path_may_filter_slice_and_descend(String path, String values) {
+    var found = JsonPath.parse(path).find(Yaml.node("{l: [{h: a, 'n': 2}, {h: b, 'n': 10}, {h: c, x: [p]}]}"));
+    assertEquals(values, String.join(" ", found.stream().map(JsonNode::asText).toList()));
+  }
+
   @Test
   void a_table_is_whole() {
     JsonNode object = Yaml.object("{kind: ConfigMap, " + META + "}");
