@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.authn;
 
+import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.user.BadCredentials;
 import java.util.List;
 
@@ -15,8 +16,13 @@ public final class Audiences {
   public static List<String> commonOrRefuse(List<String> asking, List<String> meant) {
     var common = common(asking, meant);
     if (common.isEmpty()) {
-      throw new BadCredentials("token audiences %s is invalid for the target audiences %s".formatted(meant, asking));
+      throw new BadCredentials(
+          "token audiences %s is invalid for the target audiences %s".formatted(quoted(meant), quoted(asking)));
     }
     return common;
+  }
+
+  private static String quoted(List<String> audiences) {
+    return "[" + String.join(" ", audiences.stream().map(GoQuote::quote).toList()) + "]";
   }
 }
