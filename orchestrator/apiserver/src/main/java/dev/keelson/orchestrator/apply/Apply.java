@@ -42,7 +42,7 @@ final class Apply {
     var claimed = Extraction.of(desired, shape).without(writer.ignored());
     managers.put(self, new ManagerFields(writer.apiVersion(), last.time(), claimed));
     var merged = Merge.of(live, desired, shape);
-    var pruned = Pruning.of(merged, shape, last.fields(), managers.owned());
+    var pruned = new Pruning(merged, shape, writer).without(last, managers);
     // Earlier releases leave a null, which the schema of a custom resource refuses.
     var result = release.atLeast(Release.V1_36) ? EmptyValues.restored(pruned, merged, desired, shape) : pruned;
     var object = Nulls.dropped(result, shape);
@@ -50,12 +50,13 @@ final class Apply {
     boolean nullsCount = release.atLeast(Release.V1_34);
     var before = nullsCount ? live : Nulls.dropped(live, shape);
     var after = nullsCount ? result : object;
-    var changes = Comparison.of(before, after, shape).without(writer.ignored());
-    var conflicts = new Conflicts(managers.contested(self, changes.written()));
+    var changes =
+        new VersionedChanges(Comparison.of(before, after, shape).without(writer.ignored()), before, after, writer);
+    var conflicts = new Conflicts(managers.contested(self, changes::in));
     if (!conflicts.isEmpty() && !force && !LastApplied.allows(conflicts, live, shape, writer)) {
       throw conflicts.refusal();
     }
-    managers.release(changes.written().union(changes.removed()), Optional.of(self));
+    managers.release(changes::in, Optional.of(self));
     stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(before, after), release);
     LastApplied.renew(object, desired, writer);
     Entries.put(object, managers);
@@ -74,7 +75,7 @@ final class Apply {
     if (decoded.isEmpty() && !old.isEmpty()) {
       var changes = Comparison.of(JsonNodeFactory.instance.objectNode(), live, shape).without(writer.ignored());
       new Update(decoded, now)
-          .update(changes, new Writer(BEFORE_FIRST_APPLY, writer.apiVersion(), writer.subresource()));
+          .update(_ -> changes, new Writer(BEFORE_FIRST_APPLY, writer.apiVersion(), writer.subresource()));
     }
     return decoded;
   }

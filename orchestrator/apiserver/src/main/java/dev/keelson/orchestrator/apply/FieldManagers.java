@@ -1,10 +1,12 @@
 package dev.keelson.orchestrator.apply;
 
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
+import dev.keelson.orchestrator.apply.typed.Changes;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The managers of one object's fields. Owned by one request. */
 final class FieldManagers {
@@ -34,22 +36,19 @@ final class FieldManagers {
     }
   }
 
-  FieldSet owned() {
-    var all = FieldSet.EMPTY;
-    for (var claim : claims.values()) {
-      all = all.union(claim.fields());
-    }
-    return all;
-  }
-
-  /** What others own of these fields; empty sets are left out. */
-  Map<FieldManager, FieldSet> contested(FieldManager self, FieldSet fields) {
+  /**
+   * What others own of the written fields; empty sets are left out.
+   *
+   * @param changes by the apiVersion of a manager
+   */
+  Map<FieldManager, FieldSet> contested(FieldManager self, Function<String, Changes> changes) {
     var contested = new LinkedHashMap<FieldManager, FieldSet>();
     claims.entrySet().stream()
         .filter(entry -> !entry.getKey().equals(self))
         .sorted(Map.Entry.comparingByKey(FieldManager.ORDER))
         .forEach(entry -> {
-          var both = entry.getValue().fields().intersection(fields);
+          var claim = entry.getValue();
+          var both = claim.fields().intersection(changes.apply(claim.apiVersion()).written());
           if (!both.isEmpty()) {
             contested.put(entry.getKey(), both);
           }
@@ -57,11 +56,15 @@ final class FieldManagers {
     return contested;
   }
 
-  /** Removes these fields from all managers except {@code self}. */
-  void release(FieldSet fields, Optional<FieldManager> self) {
-    claims.replaceAll((manager, claim) -> self.isPresent() && self.get().equals(manager)
-        ? claim
-        : claim.with(claim.fields().difference(fields)));
+  /** Removes the written and the removed fields from all managers except {@code self}. */
+  void release(Function<String, Changes> changes, Optional<FieldManager> self) {
+    claims.replaceAll((manager, claim) -> {
+      if (self.isPresent() && self.get().equals(manager)) {
+        return claim;
+      }
+      var seen = changes.apply(claim.apiVersion());
+      return claim.with(claim.fields().difference(seen.written()).difference(seen.removed()));
+    });
     claims.values().removeIf(claim -> claim.fields().isEmpty());
   }
 

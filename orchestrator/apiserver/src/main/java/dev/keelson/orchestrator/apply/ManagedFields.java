@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records which client manages which field of an object (apimachinery's managedfields). Objects have the version in
- * which they are stored; entries of other versions are kept, and assumed to have the same paths.
+ * Records which client manages which field of an object (apimachinery's managedfields). Entries of other versions
+ * than the writer's are kept, and have the same paths unless its {@link Conversion} says otherwise.
  */
 public final class ManagedFields {
   private static final ObjectNode EMPTY = JsonNodeFactory.instance.objectNode();
@@ -55,7 +55,7 @@ public final class ManagedFields {
     if (!managers.isEmpty() || old.isEmpty()) {
       // Otherwise, fields have not been tracked from the beginning, or a client has removed managedFields: tracking
       // starts with an apply.
-      new Update(managers, now()).update(changes, writer);
+      new Update(managers, now()).update(new VersionedChanges(changes, before, object, writer)::inOrOwn, writer);
       managers.cap();
     }
     Entries.put(object, managers);

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class PartialUpdate {
   private PartialUpdate() {}
 
-  /** Returns false, and leaves the object as it is, if the entries need more: to be merged, started or repaired. */
+  /** Returns false, and leaves the object as it is, if entries must be merged, started, repaired or converted. */
   static boolean apply(
       ObjectNode object, List<ManagedFieldsEntry> entries, Changes changes, Writer writer, String now) {
     if (entries.isEmpty() || entries.size() >= Limits.UPDATERS_MAX) {
@@ -30,7 +30,8 @@ final class PartialUpdate {
     for (var entry : entries) {
       var manager = Entries.manager(entry);
       var fields = entry.fieldsV1();
-      if (manager.isEmpty() || seen.contains(manager.get()) || fields.isEmpty()) {
+      if (manager.isEmpty() || seen.contains(manager.get()) || fields.isEmpty()
+          || writer.conversion().shape(entry.apiVersion()).isPresent()) {
         return false;
       }
       seen.add(manager.get());
@@ -51,9 +52,9 @@ final class PartialUpdate {
       return false;
     }
     if (renewed) {
-      managers.get().release(changes.written().union(changes.removed()), Optional.empty());
+      managers.get().release(_ -> changes, Optional.empty());
     } else {
-      new Update(managers.get(), now).update(changes, writer);
+      new Update(managers.get(), now).update(_ -> changes, writer);
     }
     Entries.put(object, managers.get(), kept);
     return true;

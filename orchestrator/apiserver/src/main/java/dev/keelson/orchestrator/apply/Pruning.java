@@ -7,43 +7,92 @@ import dev.keelson.orchestrator.apply.fieldpath.PathElement;
 import dev.keelson.orchestrator.apply.typed.Extraction;
 import dev.keelson.orchestrator.apply.typed.FieldType;
 import dev.keelson.orchestrator.apply.typed.Removal;
-import dev.keelson.orchestrator.schema.Shape;
+import dev.keelson.orchestrator.schema.StructShape;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Removes fields that an applier no longer specifies, unless another manager has them or the applier never managed them
  * (structured-merge-diff's prune).
  */
 final class Pruning {
-  private final ObjectNode merged;
-  private final Shape shape;
+  private final Version own;
+  private final Writer writer;
 
-  private Pruning(ObjectNode merged, Shape shape) {
-    this.merged = merged;
-    this.shape = shape;
+  /**
+   * The merged object in one version.
+   *
+   * @param merged before anything is removed
+   */
+  private record Version(String apiVersion, StructShape shape, ObjectNode merged) {
+    FieldSet fieldsOf(ObjectNode object) {
+      return named(Extraction.of(object, shape));
+    }
+
+    FieldSet named(FieldSet set) {
+      return Pruning.named(set, FieldType.of(shape));
+    }
+
+    ObjectNode without(FieldSet fields) {
+      return Removal.of(merged, fields, shape);
+    }
+  }
+
+  Pruning(ObjectNode merged, StructShape shape, Writer writer) {
+    this.own = new Version(writer.apiVersion(), shape, merged);
+    this.writer = writer;
   }
 
   /**
-   * The object without removed fields.
+   * The object without removed fields. All that the applier had is removed in the version that it had used. Then the
+   * fields of today's managers are put back, each in its own version.
    *
    * @param last what the applier owned before
-   * @param owned what all managers own now, including the applier's new set
+   * @param managers with the applier's new set
    */
-  static ObjectNode of(ObjectNode merged, Shape shape, FieldSet last, FieldSet owned) {
-    return last.isEmpty() ? merged : new Pruning(merged, shape).pruned(last, owned);
+  ObjectNode without(ManagerFields last, FieldManagers managers) {
+    if (last.fields().isEmpty()) {
+      return own.merged();
+    }
+    var former = version(last.apiVersion());
+    var before = former.named(last.fields());
+    var present = former.fieldsOf(former.merged());
+    var kept = former.without(before);
+    var current = former;
+    for (var owned : ownedByVersion(managers, former).entrySet()) {
+      boolean isFormer = owned.getKey().equals(former.apiVersion());
+      var next = isFormer ? former : version(owned.getKey());
+      var wanted = next.fieldsOf(convert(kept, current, next)).union(next.named(owned.getValue()));
+      kept = next.without((isFormer ? present : next.fieldsOf(next.merged())).difference(wanted));
+      current = next;
+    }
+    var dangling = present.difference(former.fieldsOf(convert(kept, current, former))).intersection(before);
+    return dangling.isEmpty() ? own.merged() : convert(former.without(dangling), former, own);
   }
 
-  private ObjectNode pruned(FieldSet last, FieldSet owned) {
-    var before = named(last);
-    var present = named(Extraction.of(merged, shape));
-    var stripped = named(Extraction.of(Removal.of(merged, before, shape), shape));
-    var kept = Removal.of(merged, present.difference(stripped.union(named(owned))), shape);
-    var dangling = present.difference(named(Extraction.of(kept, shape))).intersection(before);
-    return Removal.of(merged, dangling, shape);
+  /** Begins with the given version, as Kubernetes does. */
+  private Map<String, FieldSet> ownedByVersion(FieldManagers managers, Version first) {
+    var owned = new LinkedHashMap<>(Map.of(first.apiVersion(), FieldSet.EMPTY));
+    for (var claim : managers.claims().values()) {
+      boolean isOther = writer.conversion().shape(claim.apiVersion()).isPresent();
+      owned.merge(isOther ? claim.apiVersion() : own.apiVersion(), claim.fields(), FieldSet::union);
+    }
+    return owned;
   }
 
-  private FieldSet named(FieldSet set) {
-    return named(set, FieldType.of(shape));
+  private Version version(String apiVersion) {
+    return writer.conversion().shape(apiVersion)
+        .map(shape -> new Version(apiVersion, shape, convert(own.merged(), apiVersion))).orElse(own);
+  }
+
+  private ObjectNode convert(ObjectNode object, Version from, Version to) {
+    return from.apiVersion().equals(to.apiVersion()) ? object : convert(object, to.apiVersion());
+  }
+
+  private ObjectNode convert(ObjectNode object, String apiVersion) {
+    return writer.conversion().convert(List.of(object), apiVersion).getFirst();
   }
 
   /** Adds a member for each field that has members below it: a struct is removed when all its fields are removed. */

@@ -10,13 +10,18 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
  * @param subresource through which they write; may be empty
  * @param ignored the fields that this write cannot change, so that it does not own them either (registry strategies'
  *     GetResetFields)
+ * @param conversion from the writer's version to those of other managers
  */
-public record Writer(String name, String apiVersion, String subresource, FieldSet ignored) {
+public record Writer(String name, String apiVersion, String subresource, FieldSet ignored, Conversion conversion) {
   /** The manager if the client has no name (apimachinery's buildManagerInfo). */
   private static final String NAMELESS = "unknown";
 
   public Writer {
     name = name.isEmpty() ? NAMELESS : name;
+  }
+
+  public Writer(String name, String apiVersion, String subresource, FieldSet ignored) {
+    this(name, apiVersion, subresource, ignored, Conversion.NONE);
   }
 
   /** For a resource whose status is written apart from the rest, and without any metadata. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.ManagedFields;
 import dev.keelson.orchestrator.apply.Writer;
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
+import dev.keelson.orchestrator.custom.Converter;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.verb.Ownership;
@@ -24,11 +25,13 @@ final class FieldAccounts implements Ownership {
 
   private final ManagedFields fields;
   private final Release release;
+  private final Converter converter;
   private final Map<Set<String>, FieldSet> unwritable = new ConcurrentHashMap<>();
 
-  FieldAccounts(InstantSource clock, Release release) {
+  FieldAccounts(InstantSource clock, Release release, Converter converter) {
     this.fields = new ManagedFields(clock, release);
     this.release = release;
+    this.converter = converter;
   }
 
   @Override
@@ -43,7 +46,8 @@ final class FieldAccounts implements Ownership {
   }
 
   private Writer writer(Resource resource, Owner owner) {
-    return new Writer(owner.name(), owner.apiVersion(), owner.subresource(), ignored(resource, owner.subresource()));
+    return new Writer(owner.name(), owner.apiVersion(), owner.subresource(), ignored(resource, owner.subresource()),
+        ManagerConversion.of(resource, converter));
   }
 
   private FieldSet ignored(Resource resource, String subresource) {

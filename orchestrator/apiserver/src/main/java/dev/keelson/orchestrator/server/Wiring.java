@@ -294,8 +294,8 @@ final class Wiring {
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new ParameterAccess(lookup, permission))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
-    var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release()), admission,
-        new ServiceClaims(allocator, kinds.release()), lookup);
+    var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release(), extensions.converter()),
+        admission, new ServiceClaims(allocator, kinds.release()), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
         access(), relay, agents);
     return new EndpointWiring(knowledge, credentials, clock, identities);

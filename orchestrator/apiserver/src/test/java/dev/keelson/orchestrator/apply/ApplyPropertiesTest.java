@@ -42,7 +42,8 @@ final class ApplyPropertiesTest {
     var pod = new ManagedObject("v1", "Pod").update("first", "{spec:{nodeName:'n'}}");
     for (var step : history) {
       take(pod, step);
-      var owned = Entries.decode(Entries.in(pod.live())).orElseThrow().owned();
+      var owned = Entries.decode(Entries.in(pod.live())).orElseThrow().claims().values().stream()
+          .map(ManagerFields::fields).reduce(FieldSet.EMPTY, FieldSet::union);
       var live = pod.live().deepCopy();
       Entries.remove(live);
       var leaves = Extraction.of(live, pod.shape()).leaves().difference(UnmanagedFields.META);

@@ -42,7 +42,7 @@ final class PartialUpdateTest {
       var written = paths(random, random.nextInt(3));
       var changes = new Changes(written, paths(random, random.nextInt(2)).difference(written));
       var writer = new Writer("m" + random.nextInt(3), "v1", "");
-      new Update(managers, now).update(changes, writer);
+      new Update(managers, now).update(_ -> changes, writer);
       var expected = JsonNodeFactory.instance.objectNode();
       expected.putObject("metadata");
       Entries.put(expected, managers);

@@ -17,6 +17,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -27,6 +28,7 @@ import javax.net.ssl.SSLContext;
 /**
  * A server of webhooks, over HTTPS. It lets pass what is sent to {@code /yes}, and refuses what is sent to {@code /no};
  * {@code /slow} never comes to an end, {@code /broken} says something else; and at {@link #absent} nobody listens.
+ * {@code /renaming} converts custom resources whose {@code spec.old} of v1 is {@code spec.new} in v2.
  */
 public final class WebhookServer implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -67,6 +69,7 @@ public final class WebhookServer implements AutoCloseable {
     switch (path) {
       case "/slow" -> drip(exchange);
       case "/broken" -> reply(exchange, "<html>");
+      case "/renaming" -> reply(exchange, renamed(review).toString());
       default -> {
         review.remove("request");
         var response = review.putObject("response").put("allowed", path.equals("/yes"));
@@ -74,6 +77,23 @@ public final class WebhookServer implements AutoCloseable {
         reply(exchange, review.toString());
       }
     }
+  }
+
+  private static ObjectNode renamed(ObjectNode review) {
+    var request = review.remove("request");
+    var version = request.path("desiredAPIVersion").asText();
+    var response = review.putObject("response").put("uid", request.path("uid").asText());
+    response.putObject("result").put("status", "Success");
+    var converted = response.putArray("convertedObjects");
+    for (var object : request.path("objects")) {
+      converted.add(object.<ObjectNode>deepCopy().put("apiVersion", version));
+      if (converted.get(converted.size() - 1).path("spec") instanceof ObjectNode spec) {
+        boolean isForward = version.endsWith("v2");
+        Optional.ofNullable(spec.remove(isForward ? "old" : "new"))
+            .ifPresent(value -> spec.set(isForward ? "new" : "old", value));
+      }
+    }
+    return review;
   }
 
   private static void reply(HttpExchange exchange, String text) throws IOException {
