@@ -42,7 +42,7 @@ final class Apply {
     var claimed = Extraction.of(desired, shape).without(writer.ignored());
     managers.put(self, new ManagerFields(writer.apiVersion(), last.time(), claimed));
     var merged = Merge.of(live, desired, shape);
-    var pruned = new Pruning(merged, shape, writer).without(last, managers);
+    var pruned = Pruning.of(merged, shape, writer, last, managers);
     // Earlier releases leave a null, which the schema of a custom resource refuses.
     var result = release.atLeast(Release.V1_36) ? EmptyValues.restored(pruned, merged, desired, shape) : pruned;
     var object = Nulls.dropped(result, shape);

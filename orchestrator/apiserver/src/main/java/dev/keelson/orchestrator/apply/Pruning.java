@@ -19,14 +19,18 @@ import java.util.Map;
  */
 final class Pruning {
   private final Version own;
-  private final Writer writer;
+  private final Conversion conversion;
 
   /**
    * The merged object in one version.
    *
-   * @param merged before anything is removed
+   * @param present all its fields
    */
-  private record Version(String apiVersion, StructShape shape, ObjectNode merged) {
+  private record Version(String apiVersion, StructShape shape, ObjectNode merged, FieldSet present) {
+    Version(String apiVersion, StructShape shape, ObjectNode merged) {
+      this(apiVersion, shape, merged, Pruning.named(Extraction.of(merged, shape), FieldType.of(shape)));
+    }
+
     FieldSet fieldsOf(ObjectNode object) {
       return named(Extraction.of(object, shape));
     }
@@ -38,61 +42,73 @@ final class Pruning {
     ObjectNode without(FieldSet fields) {
       return Removal.of(merged, fields, shape);
     }
+
+    ObjectNode only(FieldSet fields) {
+      return without(present.difference(fields));
+    }
   }
 
-  Pruning(ObjectNode merged, StructShape shape, Writer writer) {
-    this.own = new Version(writer.apiVersion(), shape, merged);
-    this.writer = writer;
+  private Pruning(Version own, Conversion conversion) {
+    this.own = own;
+    this.conversion = conversion;
   }
 
   /**
-   * The object without removed fields. All that the applier had is removed in the version that it had used. Then the
-   * fields of today's managers are put back, each in its own version.
+   * The object without removed fields.
    *
    * @param last what the applier owned before
    * @param managers with the applier's new set
    */
-  ObjectNode without(ManagerFields last, FieldManagers managers) {
-    if (last.fields().isEmpty()) {
-      return own.merged();
-    }
-    var former = version(last.apiVersion());
-    var before = former.named(last.fields());
-    var present = former.fieldsOf(former.merged());
-    var kept = former.without(before);
-    var current = former;
-    for (var owned : ownedByVersion(managers, former).entrySet()) {
-      boolean isFormer = owned.getKey().equals(former.apiVersion());
-      var next = isFormer ? former : version(owned.getKey());
-      var wanted = next.fieldsOf(convert(kept, current, next)).union(next.named(owned.getValue()));
-      kept = next.without((isFormer ? present : next.fieldsOf(next.merged())).difference(wanted));
-      current = next;
-    }
-    var dangling = present.difference(former.fieldsOf(convert(kept, current, former))).intersection(before);
-    return dangling.isEmpty() ? own.merged() : convert(former.without(dangling), former, own);
+  static ObjectNode of(
+      ObjectNode merged, StructShape shape, Writer writer, ManagerFields last, FieldManagers managers) {
+    return last.fields().isEmpty() ? merged
+        : new Pruning(new Version(writer.apiVersion(), shape, merged), writer.conversion()).pruned(last, managers);
   }
 
-  /** Begins with the given version, as Kubernetes does. */
-  private Map<String, FieldSet> ownedByVersion(FieldManagers managers, Version first) {
-    var owned = new LinkedHashMap<>(Map.of(first.apiVersion(), FieldSet.EMPTY));
+  /** Removes all that the applier had, in the version that it had used, and puts back what anybody owns now. */
+  private ObjectNode pruned(ManagerFields last, FieldManagers managers) {
+    var former = version(last.apiVersion());
+    var before = former.named(last.fields());
+    var owned = ownedByVersion(managers);
+    var wanted = former.fieldsOf(former.without(before))
+        .union(former.named(owned.getOrDefault(former.apiVersion(), FieldSet.EMPTY)));
+    for (var claim : owned.entrySet()) {
+      if (!claim.getKey().equals(former.apiVersion())) {
+        var other = version(claim.getKey());
+        var there = fieldsIn(other, former.only(wanted)).union(other.named(claim.getValue()));
+        wanted = wanted.union(fieldsIn(former, other.only(there)));
+      }
+    }
+    var dangling = former.present().difference(former.fieldsOf(former.only(wanted))).intersection(before);
+    if (dangling.isEmpty() || former.apiVersion().equals(own.apiVersion())) {
+      return own.without(dangling);
+    }
+    // Converting the result back would lose the fields that the former version lacks.
+    var gone = fieldsIn(own, former.merged()).difference(fieldsIn(own, former.without(dangling)));
+    return own.without(gone.difference(own.named(owned.getOrDefault(own.apiVersion(), FieldSet.EMPTY))));
+  }
+
+  private Map<String, FieldSet> ownedByVersion(FieldManagers managers) {
+    var owned = new LinkedHashMap<String, FieldSet>();
     for (var claim : managers.claims().values()) {
-      boolean isOther = writer.conversion().shape(claim.apiVersion()).isPresent();
+      boolean isOther = conversion.shape(claim.apiVersion()).isPresent();
       owned.merge(isOther ? claim.apiVersion() : own.apiVersion(), claim.fields(), FieldSet::union);
     }
     return owned;
   }
 
   private Version version(String apiVersion) {
-    return writer.conversion().shape(apiVersion)
+    return conversion.shape(apiVersion)
         .map(shape -> new Version(apiVersion, shape, convert(own.merged(), apiVersion))).orElse(own);
   }
 
-  private ObjectNode convert(ObjectNode object, Version from, Version to) {
-    return from.apiVersion().equals(to.apiVersion()) ? object : convert(object, to.apiVersion());
+  /** The fields that an object of another version has in this one. */
+  private FieldSet fieldsIn(Version version, ObjectNode object) {
+    return version.fieldsOf(convert(object, version.apiVersion()));
   }
 
   private ObjectNode convert(ObjectNode object, String apiVersion) {
-    return writer.conversion().convert(List.of(object), apiVersion).getFirst();
+    return conversion.convert(List.of(object), apiVersion).getFirst();
   }
 
   /** Adds a member for each field that has members below it: a struct is removed when all its fields are removed. */

@@ -20,7 +20,7 @@ public final class DiscoveryPages {
   private final AtomicReference<@Nullable DiscoveryDocuments> documents = new AtomicReference<>();
 
   /**
-   * Makes all documents.
+   * The documents are built at the first request.
    *
    * @param registry what is served now
    * @param others what is served beside it; another list when it has changed

@@ -131,8 +131,8 @@ public final class HttpsCaller implements Caller {
   }
 
   /**
-   * Empty if the server has closed the connection. It may have read the review, but a webhook must bear a repeated
-   * one anyway: a write that meets a conflict is admitted again.
+   * Empty if the server has closed the connection. It may have read the review, but webhooks get repeated reviews
+   * anyway: a write that meets a conflict is admitted again.
    */
   private static Optional<ResponseHead> sendUnlessClosed(ClientConnection connection, ClientRequest request)
       throws IOException {

@@ -41,7 +41,8 @@ final class RenamedFieldLiveTest {
           - {name: v1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, properties:
               {spec: {type: object, properties: {old: {type: integer}, same: {type: integer}}}}}}}
           - {name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties:
-              {spec: {type: object, properties: {new: {type: integer}, same: {type: integer}}}}}}}
+              {spec: {type: object, properties: {new: {type: integer}, same: {type: integer},
+                added: {type: integer}}}}}}}
         """.formatted(client);
   }
 
@@ -80,6 +81,13 @@ final class RenamedFieldLiveTest {
   @Test
   void the_field_stays_when_its_manager_moves_to_the_new_version() {
     assertEquals(Yaml.node("{new: 1}"), apply("v2", "first", "{new: 1}").path("spec"));
+  }
+
+  @Test
+  void a_field_that_the_old_version_lacks_is_not_lost() {
+    apply("v2", "second", "{added: 1}");
+    assertEquals(Yaml.node("{new: 1, same: 1, added: 2}"), apply("v2", "second", "{added: 2}").path("spec"));
+    assertEquals(Yaml.node("{same: 1, added: 2}"), apply("v2", "first", "{same: 1}").path("spec"));
   }
 
   @Test
