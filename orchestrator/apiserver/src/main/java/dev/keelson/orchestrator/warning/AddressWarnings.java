@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
 import dev.keelson.orchestrator.rules.fields.core.v1.ServiceField;
+import dev.keelson.orchestrator.rules.fields.discovery.v1.EndpointSliceField;
 import dev.keelson.orchestrator.rules.network.AddressFields;
 import dev.keelson.orchestrator.value.IpForms;
 import dev.keelson.orchestrator.value.IpNetwork;
@@ -17,7 +18,19 @@ public final class AddressWarnings {
     if (kind.equals("Service")) {
       address(ServiceField.of(object).spec().loadBalancerIP(), found);
     }
+    if (kind.equals("EndpointSlice")) {
+      names(EndpointSliceField.of(object), found);
+    }
     AddressFields.networks(kind, object).forEach(network -> network(network, found));
+  }
+
+  /** An address with leading zeros is refused, except as a host name in a slice of type FQDN. */
+  private static void names(EndpointSliceField slice, Findings found) {
+    if (slice.addressType().is("FQDN")) {
+      slice.endpoints().stream().flatMap(endpoint -> endpoint.addresses().stream()).forEach(name ->
+          IpForms.withoutLeadingZeros(name.text())
+              .ifPresent(plain -> found.add(name, nonStandard(name, "IP address", plain))));
+    }
   }
 
   /** Of a Service or an Ingress. Kubernetes names the entry of the list, not its field. */

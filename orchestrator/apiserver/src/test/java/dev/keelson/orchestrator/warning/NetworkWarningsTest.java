@@ -41,4 +41,14 @@ class NetworkWarningsTest {
         + " (should be \"10.0.0.0/8\" or \"10.1.1.1/32\"?)"),
         warnings(Release.V1_34, "loadBalancerSourceRanges: [' 10.1.1.1/8', 10.1.1.1/8]"));
   }
+
+  @Test
+  void a_name_that_looks_like_an_address_with_leading_zeros_is_named() {
+    var warnings = new ArrayList<String>();
+    var slice = Yaml.object("{addressType: FQDN, endpoints: [{addresses: [192.000.2.1, 10.0.0.100, 007.example]}]}");
+    AddressWarnings.find(
+        "EndpointSlice", FieldValue.of(slice, new ArrayList<>(), Release.V1_34), new Findings(warnings::add));
+    assertEquals(List.of("endpoints[0].addresses[0]: non-standard IP address \"192.000.2.1\" will be considered invalid"
+        + " in a future Kubernetes release: use \"192.0.2.1\""), warnings);
+  }
 }

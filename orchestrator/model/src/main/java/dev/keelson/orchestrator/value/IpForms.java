@@ -1,17 +1,27 @@
 package dev.keelson.orchestrator.value;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds the spellings of addresses and networks that programs interpret differently (KEP-4858). Each method expects a
  * text that {@link IpSyntax} accepts.
  */
 public final class IpForms {
+  private static final Pattern LEADING_ZEROS = Pattern.compile("(?<![^.])0+(?=\\d+(\\.|$))");
+
   private IpForms() {}
 
   /** The address as Go writes it. Any other text is returned as it is. */
   public static String canonical(String address) {
     return address.indexOf(':') < 0 ? address : IpSyntax.parse(address).map(IpSyntax::text).orElse(address);
+  }
+
+  /** Turns {@code 192.000.2.1} into {@code 192.0.2.1}. Empty for a text that is no such IPv4 address. */
+  public static Optional<String> withoutLeadingZeros(String address) {
+    var plain = LEADING_ZEROS.matcher(address).replaceAll("");
+    return Optional.of(plain).filter(_ -> !plain.equals(address) && IpSyntax.parse(plain).isPresent());
   }
 
   /** Such as {@code ::ffff:10.0.0.1}. */
