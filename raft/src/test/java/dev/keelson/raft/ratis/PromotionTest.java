@@ -33,14 +33,16 @@ final class PromotionTest {
         cluster.leader();
       }
 
+      // Read now, because the election may begin before this thread sees that the leader was deposed.
+      long term = first.replica().status().term();
       cluster.network.cutWhile(() -> first.replica().isVoter(learner), learner);
       cluster.promote(learner);
       Await.until("the leader is deposed for want of the new voter", () -> {
         var _ = first.replica().propose(TestCluster.putCommand("during", "1"), Duration.ofMillis(100));
         return first.replica().isVoter(learner) && !first.replica().status().leads();
       }, () -> first.replica().status().toString());
-      long term = first.replica().status().term();
-      Await.until("it has started an election", () -> first.replica().status().term() > term);
+      Await.until("it has started an election", () -> first.replica().status().term() > term,
+          () -> first.replica().status().toString());
 
       cluster.network.heal();
       cluster.putOnAll(cluster.leader(), "after", "1");
