@@ -150,6 +150,12 @@
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>
+        <artifactId>keelson-base</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
         <artifactId>keelson-discovery</artifactId>
         <version>${project.version}</version>
       </dependency>

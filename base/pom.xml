@@ -8,8 +8,12 @@
   </parent>
   <artifactId>keelson-base</artifactId>
   <name>Keelson base</name>
-  <description>What every module may use: errors for users, Go's text formats, files, the clock, histograms.</description>
+  <description>What every module may use: errors for users, Go's text formats, files, the clock, workers, histograms.</description>
   <dependencies>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
@@ -27,6 +31,24 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <!-- SteppedWorkers, for other modules' tests. Built even when tests are skipped, because Maven still resolves it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <includes>
+                <include>**/SteppedWorkers*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

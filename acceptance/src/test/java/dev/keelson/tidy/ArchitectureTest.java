@@ -59,9 +59,10 @@ final class ArchitectureTest {
       "zpages", "fencing", "upgrade");
 
   @ArchTest
-  static final ArchRule base_depends_on_nothing = noClasses()
+  static final ArchRule base_depends_only_on_the_logging_api = noClasses()
       .that().resideInAPackage("dev.keelson.base..")
-      .should().dependOnClassesThat().resideOutsideOfPackages("dev.keelson.base..", "java..", "org.jspecify..");
+      .should().dependOnClassesThat().resideOutsideOfPackages(
+          "dev.keelson.base..", "java..", "org.jspecify..", "org.slf4j");
 
   @ArchTest
   static final ArchRule discovery_depends_on_nothing = noClasses()

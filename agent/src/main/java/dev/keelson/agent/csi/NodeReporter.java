@@ -1,12 +1,12 @@
 package dev.keelson.agent.csi;
 
 import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

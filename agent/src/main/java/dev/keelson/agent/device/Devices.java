@@ -2,11 +2,11 @@ package dev.keelson.agent.device;
 
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.volume.KeyedLocks;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.keelson.agent.device;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -8,7 +9,6 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.keelson.agent.eviction;
 
 import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.node.Pressure;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.keelson.agent.hollow;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -15,7 +16,6 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;

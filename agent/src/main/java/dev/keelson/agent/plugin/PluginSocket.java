@@ -5,7 +5,7 @@ import dev.keelson.agent.plugin.proto.InfoRequest;
 import dev.keelson.agent.plugin.proto.PluginInfo;
 import dev.keelson.agent.plugin.proto.RegistrationGrpc;
 import dev.keelson.agent.plugin.proto.RegistrationStatus;
-import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.base.time.Backoff;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

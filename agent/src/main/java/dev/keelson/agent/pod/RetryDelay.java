@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.base.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -9,7 +9,7 @@ import dev.keelson.agent.runtime.container.Sandbox;
 import dev.keelson.agent.runtime.container.SandboxWork;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.volume.VolumeFailure;
-import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.List;

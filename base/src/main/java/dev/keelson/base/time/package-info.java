@@ -1,5 +1,5 @@
 /**
- * Clocks. {@link dev.keelson.base.time.SystemTime} is the only class that reads the machine's. No state.
+ * Clocks and delays. {@link dev.keelson.base.time.SystemTime} is the only class that reads the machine's. No state.
  *
  * <p>Must not know: what is timed.
  */

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -9,7 +10,6 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.GoDialer;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -10,7 +11,6 @@ import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.UserError;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -12,7 +13,6 @@ import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.operations.certs.RotationRoutes;
 import dev.keelson.orchestrator.operations.certs.RotationRoutes.Step;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Servers;

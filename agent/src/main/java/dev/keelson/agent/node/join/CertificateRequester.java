@@ -1,5 +1,6 @@
 package dev.keelson.agent.node.join;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.pki.Identity;
@@ -8,7 +9,6 @@ import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequestStatus;
 import dev.keelson.orchestrator.types.certificates.v1.KeyUsage;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.keelson.agent.node.join;
 
 import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -8,7 +9,6 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.pki.NodeRotation;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

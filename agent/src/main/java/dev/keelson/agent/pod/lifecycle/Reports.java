@@ -1,6 +1,7 @@
 package dev.keelson.agent.pod.lifecycle;
 
 import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -10,7 +11,6 @@ import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

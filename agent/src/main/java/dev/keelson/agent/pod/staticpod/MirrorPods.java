@@ -2,6 +2,7 @@ package dev.keelson.agent.pod.staticpod;
 
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -11,7 +12,6 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

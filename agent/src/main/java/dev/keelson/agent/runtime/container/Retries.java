@@ -1,7 +1,7 @@
 package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.runtime.cri.CriFailure;
-import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.base.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

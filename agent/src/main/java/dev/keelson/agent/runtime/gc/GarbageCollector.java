@@ -2,8 +2,8 @@ package dev.keelson.agent.runtime.gc;
 
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.node.machine.Gauge;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.keelson.agent.volume.local;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
@@ -17,7 +18,6 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

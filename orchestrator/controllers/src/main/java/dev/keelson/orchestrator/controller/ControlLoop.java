@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -11,7 +12,6 @@ import dev.keelson.orchestrator.metrics.QueueMetrics;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

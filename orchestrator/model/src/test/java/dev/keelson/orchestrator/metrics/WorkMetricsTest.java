@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics.Result;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

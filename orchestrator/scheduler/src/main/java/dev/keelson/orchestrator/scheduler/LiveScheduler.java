@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.scheduler;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -25,7 +26,6 @@ import dev.keelson.orchestrator.types.storage.v1.CSINode;
 import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.time.Duration;
 import java.time.InstantSource;

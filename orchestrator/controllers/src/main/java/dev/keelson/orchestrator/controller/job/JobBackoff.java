@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.job;
 
-import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.base.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.client.files;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

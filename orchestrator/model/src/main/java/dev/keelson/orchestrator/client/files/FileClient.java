@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.client.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.types.meta.v1.Status;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.value.RecordJson;
 import java.io.IOException;
 import java.nio.file.Files;

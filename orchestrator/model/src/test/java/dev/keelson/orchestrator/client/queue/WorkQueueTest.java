@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.client.queue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.value.Backoff;
+import dev.keelson.base.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.operations.backup;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
 import dev.keelson.orchestrator.operations.backup.BackupState.Good;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

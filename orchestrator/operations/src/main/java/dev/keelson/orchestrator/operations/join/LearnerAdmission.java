@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.operations.join;
 
 import dev.keelson.api.etcd.local.LocalMember;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.operations.join.AdmissionPlan.Step;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.local.StoreMembers;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.operations.join;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.operations.manifests;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Causes;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.types.core.v1.Secret;
-import dev.keelson.orchestrator.value.Backoff;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;

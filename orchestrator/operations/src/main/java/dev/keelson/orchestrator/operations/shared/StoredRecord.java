@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.operations.shared;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
-import dev.keelson.orchestrator.value.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
-import dev.keelson.orchestrator.value.Backoff;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.time.Duration;

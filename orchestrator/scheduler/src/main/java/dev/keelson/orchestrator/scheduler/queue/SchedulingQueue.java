@@ -4,10 +4,10 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.scheduler.Given;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.plugin.Filter;
@@ -12,7 +13,6 @@ import dev.keelson.orchestrator.scheduler.plugin.resource.FitScore;
 import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
 import dev.keelson.orchestrator.scheduler.plugin.resource.WeightedResource;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
-import dev.keelson.orchestrator.value.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.keelson.orchestrator.value;
+package dev.keelson.base.time;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
