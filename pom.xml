@@ -30,6 +30,9 @@
     <module>orchestrator/fixtures</module>
     <module>orchestrator/generator</module>
     <module>orchestrator/model</module>
+    <module>orchestrator/pki</module>
+    <module>orchestrator/client</module>
+    <module>orchestrator/protocols</module>
     <module>orchestrator/cel</module>
     <module>orchestrator/apiserver</module>
     <module>orchestrator/controllers</module>
@@ -42,6 +45,7 @@
     <module>images</module>
     <module>localcluster</module>
     <module>setup</module>
+    <module>commands</module>
     <module>bench</module>
     <module>dist</module>
     <module>acceptance</module>
@@ -227,6 +231,21 @@
       </dependency>
       <dependency>
         <groupId>dev.keelson</groupId>
+        <artifactId>keelson-pki</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-protocols</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
         <artifactId>keelson-cel</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -278,6 +297,11 @@
       <dependency>
         <groupId>dev.keelson</groupId>
         <artifactId>keelson-setup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.keelson</groupId>
+        <artifactId>keelson-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

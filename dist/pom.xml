@@ -52,11 +52,11 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
-      <artifactId>keelson-picocli</artifactId>
+      <artifactId>keelson-commands</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.github.java-diff-utils</groupId>
-      <artifactId>java-diff-utils</artifactId>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-picocli</artifactId>
     </dependency>
     <dependency>
       <!-- keelson apiserver connects to an external store with it. -->

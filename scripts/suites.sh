@@ -30,6 +30,7 @@ suites_covering() {
     orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes upgrade sites conformance ;;
     setup/*) echo api install failover volumes upgrade sites ;;
     localcluster/* | images/*) echo nodes install tutorials failover conformance ;;
+    commands/*) echo api install tutorials console sites ;;
     console/*) echo console ;;
     bench/*[Cc]ampaign* | bench/src/main/c/*) echo failover ;;
     bench/*) echo nodes ;;

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>keelson-model</artifactId>
   <name>Keelson object model</name>
-  <description>The Kubernetes object model and API client: schema, values, defaults, validation, codecs, informers.</description>
+  <description>The Kubernetes object model: schema, typed views, values, defaults, validation and codecs.</description>
   <properties>
     <schema.tables>${project.basedir}/src/main/resources/dev/keelson/orchestrator/schema</schema.tables>
     <views.sources>${project.build.directory}/generated-sources/views</views.sources>
@@ -20,10 +20,6 @@
       <artifactId>keelson-base</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.keelson</groupId>
-      <artifactId>keelson-serving</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -32,20 +28,8 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.keelson</groupId>
-      <artifactId>keelson-picocli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>

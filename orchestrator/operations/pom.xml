@@ -17,6 +17,14 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-protocols</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-apiserver</artifactId>
     </dependency>
     <dependency>
@@ -42,6 +50,12 @@
     <dependency>
       <groupId>dev.keelson</groupId>
       <artifactId>keelson-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
+      <artifactId>keelson-base</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

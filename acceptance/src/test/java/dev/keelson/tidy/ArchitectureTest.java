@@ -28,6 +28,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Who may know whom: api → raft → store, and each large dependency in one place. */
@@ -52,11 +53,6 @@ final class ArchitectureTest {
       "java.lang.Math", Set.of("random"),
       "java.util.UUID", Set.of("randomUUID"),
       "java.util.concurrent.ThreadLocalRandom", Set.of("current"));
-
-  /** The packages of orchestrator/model. */
-  private static final Set<String> MODEL = Set.of("client", "codec", "defaults", "metrics", "object", "pki", "pod",
-      "quota", "release", "rules", "schema", "selector", "status", "types", "user", "value", "view", "volume",
-      "zpages", "fencing", "upgrade");
 
   @ArchTest
   static final ArchRule base_depends_only_on_the_logging_api = noClasses()
@@ -134,25 +130,22 @@ final class ArchitectureTest {
           "dev.keelson.serving.http", "dev.keelson.serving.http.client..", "dev.keelson.serving.http.tls..")
           .and(not(simpleName("HostAddress"))));
 
-  /** What clients and server share is in orchestrator/model; the rest belongs to the server. */
   @ArchTest
-  static final ArchRule controllers_do_not_depend_on_the_api_server =
-      knowsOnlyTheModel("dev.keelson.orchestrator.controller..");
+  static final ArchRule controllers_do_not_depend_on_the_api_server = usesOnlySharedModules("controllers");
 
   @ArchTest
-  static final ArchRule the_scheduler_does_not_depend_on_the_api_server =
-      knowsOnlyTheModel("dev.keelson.orchestrator.scheduler..", "dev.keelson.orchestrator.cel..");
+  static final ArchRule the_scheduler_does_not_depend_on_the_api_server = usesOnlySharedModules("scheduler|cel");
 
   @ArchTest
-  static final ArchRule cel_does_not_depend_on_its_users = knowsOnlyTheModel("dev.keelson.orchestrator.cel..");
+  static final ArchRule cel_does_not_depend_on_its_users = usesOnlySharedModules("cel");
 
   @ArchTest
-  static final ArchRule agents_do_not_depend_on_the_api_server = knowsOnlyTheModel("dev.keelson.agent..");
+  static final ArchRule agents_do_not_depend_on_the_api_server = usesOnlySharedModules("agent");
 
   @ArchTest
   static final ArchRule the_model_does_not_depend_on_its_users = noClasses()
-      .that(inModel())
-      .should().dependOnClassesThat(resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())));
+      .that(inModules("model"))
+      .should().dependOnClassesThat(resideInAPackage("dev.keelson..").and(not(inModules("model|base"))));
 
   /** The model is compiled with the generator on its class path, but the generator is not shipped. */
   @ArchTest
@@ -324,21 +317,22 @@ final class ArchitectureTest {
       .that(not(named("SearchPath", "CniDirectories", "CniPlugins", "EtcdImage", "KubectlCommand", "machine.Observer")))
       .should().callMethod(Files.class, "isExecutable", Path.class);
 
-  private static ArchRule knowsOnlyTheModel(String home, String... libraries) {
-    return noClasses().that().resideInAPackage(home).should().dependOnClassesThat(
-        resideInAPackage("dev.keelson.orchestrator..").and(not(inModel())).and(not(resideInAPackage(home)))
-            .and(resideOutsideOfPackages(libraries)));
+  private static ArchRule usesOnlySharedModules(String modules) {
+    return noClasses().that(inModules(modules)).should().dependOnClassesThat(
+        resideInAPackage("dev.keelson.orchestrator..").and(not(inModules(modules + "|model|pki|client|protocols"))));
+  }
+
+  /** The classes of Maven modules, in their jars or build directories. The modules are separated by {@code |}. */
+  private static DescribedPredicate<JavaClass> inModules(String modules) {
+    var place = Pattern.compile("/(keelson-(" + modules + ")-[^/]*\\.jar!|(" + modules + ")/target/classes)/");
+    return describe("are in " + modules, type -> type.getBaseComponentType().getSource()
+        .filter(source -> place.matcher(source.getUri().toString()).find()).isPresent());
   }
 
   /** The classes whose qualified names end like this, and their nested classes. */
   private static DescribedPredicate<JavaClass> named(String... names) {
     return describe(String.join(", ", names),
         type -> Stream.of(names).anyMatch(name -> (type.getName() + "$").contains("." + name + "$")));
-  }
-
-  private static DescribedPredicate<JavaClass> inModel() {
-    return resideInAnyPackage(
-        MODEL.stream().map(name -> "dev.keelson.orchestrator." + name + "..").toArray(String[]::new));
   }
 
   private static ArchRule onlyIn(String dependency, String... homes) {

@@ -2,12 +2,12 @@ package dev.keelson.agent.fencing;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.Placement;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Refusal;

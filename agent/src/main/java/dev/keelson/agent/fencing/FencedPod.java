@@ -2,7 +2,7 @@ package dev.keelson.agent.fencing;
 
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.base.file.AtomicFile;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.keelson.agent.hollow;
 import dev.keelson.agent.pod.lifecycle.PodLifecycle;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.agent.pod.lifecycle.Timers;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package dev.keelson.agent.hollow;
 
 import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.view.MapView;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.agent.pod.environment.Source;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.KeyToPath;
 import dev.keelson.orchestrator.types.core.v1.Pod;

@@ -1,7 +1,7 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.agent.pod.environment.Source;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package dev.keelson.agent.node;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Duration;

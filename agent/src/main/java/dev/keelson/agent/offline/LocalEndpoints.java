@@ -1,6 +1,6 @@
 package dev.keelson.agent.offline;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.TargetPort;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.core.v1.Pod;

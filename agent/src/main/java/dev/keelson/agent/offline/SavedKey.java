@@ -1,8 +1,8 @@
 package dev.keelson.agent.offline;
 
 import dev.keelson.base.Sha256;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
 import dev.keelson.orchestrator.types.authentication.v1.TokenRequestSpec;
 

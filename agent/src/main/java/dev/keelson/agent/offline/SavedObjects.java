@@ -2,9 +2,9 @@ package dev.keelson.agent.offline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.pod.lifecycle.Report;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;

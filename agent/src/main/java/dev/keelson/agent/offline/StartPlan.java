@@ -1,8 +1,8 @@
 package dev.keelson.agent.offline;
 
 import dev.keelson.agent.pod.staticpod.MirrorPods;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;

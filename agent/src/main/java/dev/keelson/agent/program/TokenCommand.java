@@ -2,7 +2,6 @@ package dev.keelson.agent.program;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
@@ -11,6 +10,7 @@ import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.client.join.ServerUrls;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;

@@ -4,7 +4,7 @@ import dev.keelson.agent.csi.mount.PodVolume;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.home.Homes;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.HostPathType;
 import dev.keelson.orchestrator.types.core.v1.Node;

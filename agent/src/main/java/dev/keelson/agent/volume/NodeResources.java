@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
 import dev.keelson.agent.pod.environment.ReferencedObjects;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.Map;
 

@@ -8,7 +8,7 @@ import dev.keelson.agent.pod.environment.ResourceFields;
 import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
 import dev.keelson.orchestrator.types.core.v1.KeyToPath;

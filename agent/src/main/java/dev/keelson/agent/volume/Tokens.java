@@ -1,8 +1,8 @@
 package dev.keelson.agent.volume;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
 import dev.keelson.orchestrator.types.authentication.v1.TokenRequestStatus;

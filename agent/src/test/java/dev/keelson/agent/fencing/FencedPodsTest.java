@@ -8,11 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.sample.UnsupportedApi;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.fencing.FencingLease;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.pod.FencingRequest;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
@@ -69,7 +70,8 @@ final class FencedPodsTest {
 
   @BeforeEach
   void requestFencing() {
-    pod.editMetadata().setNamespace("ns").setName("db").setUid("u").editAnnotations().put(Fencing.ANNOTATION, "true");
+    pod.editMetadata().setNamespace("ns").setName("db").setUid("u")
+        .editAnnotations().put(FencingRequest.ANNOTATION, "true");
   }
 
   private Path cgroup() {

@@ -2,8 +2,8 @@ package dev.keelson.agent.offline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.keelson.agent.sample;
 
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.node.readiness.PartHealth;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -1,10 +1,10 @@
 package dev.keelson.bench.kube;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;

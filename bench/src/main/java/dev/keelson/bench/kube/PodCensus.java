@@ -3,7 +3,7 @@ package dev.keelson.bench.kube;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.time.Time;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.io.IOException;

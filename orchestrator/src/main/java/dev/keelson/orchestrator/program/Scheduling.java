@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
@@ -10,6 +9,7 @@ import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.LiveScheduler;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.serving.lifecycle.Closer;

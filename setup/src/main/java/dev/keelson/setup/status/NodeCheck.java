@@ -1,7 +1,7 @@
 package dev.keelson.setup.status;
 
 import dev.keelson.agent.node.StoredRegistration;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.status.Health;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.pki.Kubeconfig;

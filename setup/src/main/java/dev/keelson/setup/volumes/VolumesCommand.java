@@ -3,10 +3,10 @@ package dev.keelson.setup.volumes;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
 import dev.keelson.orchestrator.operations.restore.volume.Wanted;
 import dev.keelson.orchestrator.operations.volume.Catalog;

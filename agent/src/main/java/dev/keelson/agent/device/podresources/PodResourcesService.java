@@ -8,7 +8,7 @@ import dev.keelson.agent.device.podresources.proto.ListResponse;
 import dev.keelson.agent.device.podresources.proto.PodResourcesListerGrpc;
 import dev.keelson.agent.grpc.UnixServer;
 import dev.keelson.agent.metrics.Counts;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
 import io.grpc.MethodDescriptor;

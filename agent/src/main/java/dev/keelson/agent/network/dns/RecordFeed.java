@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.dns;
 
 import dev.keelson.agent.network.service.ServiceBook;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.dns;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.keelson.agent.network.firewall;
 
 import dev.keelson.agent.node.readiness.PartHealth;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.function.Consumer;

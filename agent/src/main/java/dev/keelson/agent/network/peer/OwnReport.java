@@ -1,10 +1,10 @@
 package dev.keelson.agent.network.peer;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.HashSet;

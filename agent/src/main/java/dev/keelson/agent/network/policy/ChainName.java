@@ -2,7 +2,7 @@ package dev.keelson.agent.network.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.UUID;
 
 /**

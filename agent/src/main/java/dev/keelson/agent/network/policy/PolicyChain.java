@@ -4,7 +4,7 @@ import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.agent.network.firewall.Container;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.networking.v1.IPBlock;
 import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import dev.keelson.orchestrator.types.networking.v1.NetworkPolicyPeer;

@@ -2,7 +2,7 @@ package dev.keelson.agent.network.policy;
 
 import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.core.v1.ContainerPort;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.network.policy;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.PodNetworking;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.SelfTestMark;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.keelson.agent.network.policy;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.firewall.Culprits;
 import dev.keelson.agent.network.firewall.RuleReporter;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.networking.v1.NetworkPolicy;
 import dev.keelson.orchestrator.types.networking.v1.NetworkPolicySpec;

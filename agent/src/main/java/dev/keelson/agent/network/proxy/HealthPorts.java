@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.service.ServiceBook;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
 import dev.keelson.orchestrator.types.core.v1.ServiceType;

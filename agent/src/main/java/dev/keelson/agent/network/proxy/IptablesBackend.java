@@ -11,7 +11,7 @@ import dev.keelson.agent.network.proxy.iptables.RestoreScript;
 import dev.keelson.agent.network.proxy.iptables.ServiceChains;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;

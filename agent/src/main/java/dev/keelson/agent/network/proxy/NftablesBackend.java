@@ -10,7 +10,7 @@ import dev.keelson.agent.network.firewall.Transaction;
 import dev.keelson.agent.network.proxy.nftables.Rules;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

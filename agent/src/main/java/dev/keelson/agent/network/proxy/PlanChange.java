@@ -3,7 +3,7 @@ package dev.keelson.agent.network.proxy;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

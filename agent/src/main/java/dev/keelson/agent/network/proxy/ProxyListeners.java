@@ -1,9 +1,9 @@
 package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.service.ServiceBook;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.metrics.Family;
 import java.time.InstantSource;

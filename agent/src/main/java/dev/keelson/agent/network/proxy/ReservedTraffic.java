@@ -12,7 +12,7 @@ import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.agent.network.proxy.plan.SystemPorts;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

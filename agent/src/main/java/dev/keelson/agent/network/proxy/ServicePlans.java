@@ -7,7 +7,7 @@ import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.service.ServiceBook;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package dev.keelson.agent.network.proxy;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.keelson.agent.network.service;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.List;

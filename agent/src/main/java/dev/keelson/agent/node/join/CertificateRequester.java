@@ -2,7 +2,7 @@ package dev.keelson.agent.node.join;
 
 import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.ServingNames;

@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod.environment;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.FileKeySelector;
 import java.nio.charset.StandardCharsets;

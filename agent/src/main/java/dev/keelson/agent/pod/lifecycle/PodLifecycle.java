@@ -10,7 +10,7 @@ import dev.keelson.agent.pod.resize.SizeMemory;
 import dev.keelson.agent.pod.spec.RunSpec;
 import dev.keelson.agent.pod.status.PodStatuses;
 import dev.keelson.agent.pod.status.ResizeStatus;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;

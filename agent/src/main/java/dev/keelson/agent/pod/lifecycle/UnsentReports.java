@@ -2,7 +2,7 @@ package dev.keelson.agent.pod.lifecycle;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.ContainerState;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.defaults.PodDefaults;
-import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.FencingRequest;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.pod.PodRules;
@@ -59,9 +59,9 @@ final class Manifest {
       throw new BadManifest("the file is empty");
     }
     var pod = decoded(text);
-    if (!pod.metadata().annotations().getOrDefault(Fencing.ANNOTATION, "false").equals("false")) {
+    if (!pod.metadata().annotations().getOrDefault(FencingRequest.ANNOTATION, "false").equals("false")) {
       throw new BadManifest("a static pod runs without the servers and cannot be fenced; remove the annotation "
-          + Fencing.ANNOTATION);
+          + FencingRequest.ANNOTATION);
     }
     var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + place);
     place(pod, hash, nodeName);

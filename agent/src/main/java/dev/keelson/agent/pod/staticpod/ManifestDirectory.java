@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod.staticpod;
 
 import dev.keelson.base.TextFile;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;

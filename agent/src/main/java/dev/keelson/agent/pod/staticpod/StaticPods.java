@@ -2,7 +2,7 @@ package dev.keelson.agent.pod.staticpod;
 
 import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -16,7 +16,7 @@ import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxStatus;
 import dev.keelson.agent.volume.VolumeFailure;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.keelson.agent.network.proxy.plan.PortAddresses;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.net.InetAddress;
 import java.util.List;

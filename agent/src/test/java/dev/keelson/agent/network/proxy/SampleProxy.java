@@ -7,7 +7,7 @@ import dev.keelson.agent.network.proxy.iptables.Layout;
 import dev.keelson.agent.network.proxy.nftables.Rules;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

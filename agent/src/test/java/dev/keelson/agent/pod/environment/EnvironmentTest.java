@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.Container;

@@ -3,7 +3,7 @@ package dev.keelson.agent.pod.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.time.Backoff;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.Informers;
@@ -10,6 +9,7 @@ import dev.keelson.orchestrator.client.informer.Listener;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.metrics.QueueMetrics;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.informer.Listener;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.time.Duration;

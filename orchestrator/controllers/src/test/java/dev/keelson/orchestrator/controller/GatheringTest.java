@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.controller;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

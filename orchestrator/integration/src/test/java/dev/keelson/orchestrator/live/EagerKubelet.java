@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.live;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.object.ObjectKey;
 
 /** Makes every pod run and be ready, as soon as it sees it; except those whose image is called {@code broken}. */
 public final class EagerKubelet implements Controller {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.authz.Aggregation;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Patience;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import dev.keelson.orchestrator.types.rbac.v1.PolicyRule;

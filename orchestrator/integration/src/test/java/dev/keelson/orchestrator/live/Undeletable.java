@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.live;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.ControllerContext;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusals;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

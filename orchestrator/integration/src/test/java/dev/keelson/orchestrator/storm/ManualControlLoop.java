@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.storm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.Informers;
@@ -9,6 +8,7 @@ import dev.keelson.orchestrator.client.informer.Listener;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.controller.node.NodeLifecycleController;
 import dev.keelson.orchestrator.controller.node.TaintEvictionController;
 import dev.keelson.orchestrator.controller.podgc.PodGcController;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.seeds.Seeds;
 import java.nio.file.Path;

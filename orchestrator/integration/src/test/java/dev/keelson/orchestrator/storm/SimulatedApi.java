@@ -5,12 +5,12 @@ import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.GroupVersion;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
@@ -20,6 +19,7 @@ import dev.keelson.orchestrator.controller.ttl.ExpiryController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.value.Times;
 import dev.keelson.seeds.Seeds;
 import java.nio.charset.StandardCharsets;

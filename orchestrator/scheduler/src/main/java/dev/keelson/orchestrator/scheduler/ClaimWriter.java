@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims;
 import dev.keelson.orchestrator.scheduler.plugin.device.PodClaims.Reservation;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;

@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.scheduler;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.preempt.PreemptionPlan;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.status.Reason;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.scheduler;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import java.time.Duration;
 import java.util.ArrayList;

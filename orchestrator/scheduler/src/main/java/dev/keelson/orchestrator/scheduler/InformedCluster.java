@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.PodId;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;

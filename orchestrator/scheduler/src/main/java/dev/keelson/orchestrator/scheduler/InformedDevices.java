@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.scheduler;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informers;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Inventory;
 import dev.keelson.orchestrator.scheduler.snapshot.device.Selectors;

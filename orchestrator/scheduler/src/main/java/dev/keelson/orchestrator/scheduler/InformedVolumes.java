@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;

@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.scheduler;
 
 import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.metrics.SchedulerMetrics;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.scheduler.queue.QueuedPod;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.scheduler;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.scheduler.plugin.Change;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.scheduler;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.time.Backoff;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit;
 import dev.keelson.orchestrator.scheduler.queue.SchedulingQueue;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterState;

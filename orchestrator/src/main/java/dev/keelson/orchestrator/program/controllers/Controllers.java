@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.controller.ControlLoop;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster.Entry;
 import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;

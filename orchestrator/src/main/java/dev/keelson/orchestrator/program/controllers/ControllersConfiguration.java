@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.program.controllers;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.GoDuration;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
+import dev.keelson.orchestrator.object.ObjectKey;
 
 /**
  * What {@code /configz} of {@code keelson controllers} shows: the settings that it has of a

@@ -7,7 +7,7 @@ import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

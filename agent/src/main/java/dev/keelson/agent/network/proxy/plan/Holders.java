@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.proxy.plan;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

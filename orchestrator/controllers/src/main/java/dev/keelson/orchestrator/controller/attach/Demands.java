@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.attach;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.core.v1.ContainerStatus;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;

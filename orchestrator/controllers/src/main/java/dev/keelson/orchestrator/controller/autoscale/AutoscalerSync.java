@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscalerStatus;

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.discovery.ScaledKinds;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
 import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.balancer;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.IPFamily;
 import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
 import dev.keelson.orchestrator.types.core.v1.Service;

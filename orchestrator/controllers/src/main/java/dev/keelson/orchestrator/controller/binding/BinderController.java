@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.binding;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
@@ -10,6 +9,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.DefaultClass;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.core.v1.Node;

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.certificate;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
@@ -11,6 +10,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.Signer;
 import dev.keelson.orchestrator.pki.SigningRequest;
 import dev.keelson.orchestrator.status.Reason;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.certificate;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;

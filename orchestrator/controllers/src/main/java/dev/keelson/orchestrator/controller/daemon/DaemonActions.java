@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.daemon;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
@@ -13,6 +12,7 @@ import dev.keelson.orchestrator.controller.history.RevisionKeeper.Revisions;
 import dev.keelson.orchestrator.controller.history.RevisionOwner;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSetStatus;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.daemon;
 
 import dev.keelson.base.time.Backoff;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

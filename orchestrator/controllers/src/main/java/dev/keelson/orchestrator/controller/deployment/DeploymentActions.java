@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.deployment;
 
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -9,6 +8,7 @@ import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;

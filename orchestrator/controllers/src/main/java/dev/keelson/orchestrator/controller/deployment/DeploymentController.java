@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.deployment;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;

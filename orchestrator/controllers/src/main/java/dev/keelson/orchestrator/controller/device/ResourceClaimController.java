@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.controller.device;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
@@ -14,6 +13,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;

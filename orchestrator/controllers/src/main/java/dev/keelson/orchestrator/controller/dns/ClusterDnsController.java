@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.controller.dns;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
@@ -10,6 +9,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
 import dev.keelson.orchestrator.types.core.v1.Node;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.dns;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.KubeletNodes;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.IPFamily;
 import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
 import dev.keelson.orchestrator.types.core.v1.Protocol;

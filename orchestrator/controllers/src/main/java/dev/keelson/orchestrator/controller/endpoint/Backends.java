@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.Pods;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.core.v1.ObjectReference;
 import dev.keelson.orchestrator.types.core.v1.Pod;

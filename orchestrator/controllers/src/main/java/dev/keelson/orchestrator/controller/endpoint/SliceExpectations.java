@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.controller.endpoint;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.InstantSource;

@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.controller.garbage;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.discovery.Discovery;
@@ -14,6 +13,7 @@ import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.garbage.Graph.Member;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.controller.garbage;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.ArrayList;

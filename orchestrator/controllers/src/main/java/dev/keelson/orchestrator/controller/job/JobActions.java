@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.controller.job;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.concurrent.atomic.AtomicInteger;
 

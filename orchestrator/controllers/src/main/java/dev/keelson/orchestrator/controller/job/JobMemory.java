@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.job;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.HashSet;
 import java.util.List;

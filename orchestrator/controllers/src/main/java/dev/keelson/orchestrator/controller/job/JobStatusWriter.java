@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.controller.job;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.types.batch.v1.JobStatus;
 import java.util.Optional;

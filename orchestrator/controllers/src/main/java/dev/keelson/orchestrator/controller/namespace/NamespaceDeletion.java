@@ -2,13 +2,13 @@ package dev.keelson.orchestrator.controller.namespace;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.discovery.Discovery;
 import dev.keelson.orchestrator.client.discovery.ServedResource;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Instant;

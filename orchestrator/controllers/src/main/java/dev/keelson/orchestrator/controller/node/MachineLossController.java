@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.liveness.Machines;
@@ -12,6 +11,7 @@ import dev.keelson.orchestrator.controller.machine.LossDetector;
 import dev.keelson.orchestrator.controller.machine.MachineStates;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
@@ -11,6 +10,7 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;

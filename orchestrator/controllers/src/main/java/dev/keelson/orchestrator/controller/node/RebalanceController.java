@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.node;
 
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
@@ -15,6 +14,7 @@ import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.pods.SurgePods;
 import dev.keelson.orchestrator.controller.pods.Templates;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.pod.PodPhases;

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.node;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
@@ -10,6 +9,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.node.EvictionPlan.Stay;
 import dev.keelson.orchestrator.controller.pods.Condition;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.controller.pods;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.controller.replica;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
 import dev.keelson.orchestrator.controller.pods.Templates;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Collections;

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.servicecidr;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
@@ -9,6 +8,7 @@ import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.pods.Condition;
 import dev.keelson.orchestrator.controller.pods.Conditions;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.object.ServiceCidrs;
 import dev.keelson.orchestrator.types.networking.v1.IPAddress;
 import dev.keelson.orchestrator.types.networking.v1.ServiceCIDR;

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.controller.stateful;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
@@ -16,6 +15,7 @@ import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.apps.v1.ControllerRevision;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;

@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.controller.autoscale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.controller.garbage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.controller.garbage.Step.Policy;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.controller.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.fixture.Yaml;
+import dev.keelson.orchestrator.pod.FencingRequest;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -49,7 +49,7 @@ class ReplacementPlanTest {
   @Test
   void a_fenced_pod_stays_until_fencing_has_stopped_it() {
     var pod = pod("{}", 300);
-    pod.editMetadata().editAnnotations().put(Fencing.ANNOTATION, "true");
+    pod.editMetadata().editAnnotations().put(FencingRequest.ANNOTATION, "true");
     assertFalse(ReplacementPlan.isReplaceable(pod, PodSpec.empty(), NODES));
     pod.editSpec().removeTolerations();
     var taints = List.of(Taint.empty().setKey(Taints.UNREACHABLE).setEffect(TaintEffect.NO_EXECUTE));

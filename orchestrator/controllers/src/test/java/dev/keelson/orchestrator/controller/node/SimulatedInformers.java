@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.controller.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Listener;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.util.ArrayList;
 import java.util.List;

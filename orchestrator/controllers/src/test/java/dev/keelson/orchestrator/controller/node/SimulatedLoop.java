@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.controller.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.client.informer.Listener;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
@@ -16,6 +15,7 @@ import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;

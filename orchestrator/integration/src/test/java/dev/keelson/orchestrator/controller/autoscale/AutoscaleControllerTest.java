@@ -2,12 +2,12 @@ package dev.keelson.orchestrator.controller.autoscale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Changes;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKinds;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

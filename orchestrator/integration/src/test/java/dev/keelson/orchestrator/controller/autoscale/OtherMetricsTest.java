@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
@@ -13,6 +12,7 @@ import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.ExtensionServer;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.live.TestKubelet;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,12 +5,12 @@ import static dev.keelson.orchestrator.client.ResourceTypes.NODES;
 import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.object.ObjectKey;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.controller.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
@@ -16,6 +15,7 @@ import dev.keelson.orchestrator.controller.machine.MachineStates;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.apps.v1.Deployment;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;

@@ -3,15 +3,15 @@ package dev.keelson.orchestrator.controller.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
-import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.pod.FencingRequest;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -130,7 +130,7 @@ class PodNetworkLossControllerTest {
     var pod = Pod.of(Yaml.object("spec: {nodeName: cut, " + fields + CONTAINERS + "}"));
     pod.editMetadata().setName(name).editOwnerReferences().add(OwnerReferences.controlledBy(set).setKind(owner));
     if (fenced) {
-      pod.editMetadata().editAnnotations().put(Fencing.ANNOTATION, "true");
+      pod.editMetadata().editAnnotations().put(FencingRequest.ANNOTATION, "true");
     }
     client.create(Pod.TYPE, "default", pod);
     client.patch(Pod.TYPE, new ObjectKey("default", name),

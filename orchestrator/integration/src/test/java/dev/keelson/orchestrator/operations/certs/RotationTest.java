@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.certs.RotationRoutes.Step;
 import dev.keelson.orchestrator.operations.shared.KeyHandover;
 import dev.keelson.orchestrator.pki.Certificates;

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.InformerPool;
@@ -16,6 +15,7 @@ import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.program.controllers.LocalAccounts;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.status.Refusal;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.live.LiveApi;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;

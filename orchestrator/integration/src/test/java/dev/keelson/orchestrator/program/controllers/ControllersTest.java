@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.informer.InformerPool;
@@ -10,6 +9,7 @@ import dev.keelson.orchestrator.live.Eventually;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.object.ClusterNetwork;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.serving.lifecycle.Closer;
 import java.nio.file.Path;
 import java.time.InstantSource;

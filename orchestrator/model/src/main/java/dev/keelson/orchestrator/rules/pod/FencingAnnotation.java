@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.rules.pod;
 
-import dev.keelson.orchestrator.fencing.Fencing;
+import dev.keelson.orchestrator.pod.FencingRequest;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
 import java.util.List;
@@ -12,7 +12,7 @@ final class FencingAnnotation {
   private FencingAnnotation() {}
 
   static void check(FieldValue annotations) {
-    var value = annotations.key(Fencing.ANNOTATION);
+    var value = annotations.key(FencingRequest.ANNOTATION);
     if (value.present() && !VALUES.contains(value.text())) {
       value.unsupported(VALUES);
     }
@@ -20,8 +20,8 @@ final class FencingAnnotation {
 
   /** A node that is cut off would miss the change, and the servers would rely on it to stop the pod. */
   static void changed(PodField pod, PodField old) {
-    var after = pod.metadata().annotations().key(Fencing.ANNOTATION);
-    var before = old.metadata().annotations().key(Fencing.ANNOTATION);
+    var after = pod.metadata().annotations().key(FencingRequest.ANNOTATION);
+    var before = old.metadata().annotations().key(FencingRequest.ANNOTATION);
     if (!after.sameAs(before)) {
       check(pod.metadata().annotations());
     }

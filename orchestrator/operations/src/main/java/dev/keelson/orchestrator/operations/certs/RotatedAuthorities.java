@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.operations.certs;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.object.RootCertificates;
 import dev.keelson.orchestrator.pki.AuthorityRotation;
 import dev.keelson.orchestrator.pki.Certificates;

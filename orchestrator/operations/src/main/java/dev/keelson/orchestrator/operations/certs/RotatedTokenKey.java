@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.operations.certs;
 
 import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.KeyRotation;
 import dev.keelson.orchestrator.pki.NodeRotation;

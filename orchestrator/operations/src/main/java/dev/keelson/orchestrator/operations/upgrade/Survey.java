@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.api.etcd.PeerRequests;
 import dev.keelson.base.Causes;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.liveness.Machines;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.status.MemberHealth;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ServerView;

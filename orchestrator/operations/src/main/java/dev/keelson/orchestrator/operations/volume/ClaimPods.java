@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.volume.TransferTask.StopPods;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.status.Reason;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;

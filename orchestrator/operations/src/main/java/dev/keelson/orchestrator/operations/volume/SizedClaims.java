@@ -2,13 +2,13 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;

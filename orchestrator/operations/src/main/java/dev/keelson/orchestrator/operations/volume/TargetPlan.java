@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.operations.volume;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.NodeIps;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Taint;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Toleration;

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.object.NodeIps;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.volume.PersistentVolumes;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;

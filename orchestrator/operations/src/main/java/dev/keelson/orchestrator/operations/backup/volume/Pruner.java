@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.operations.backup.volume;
 
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;

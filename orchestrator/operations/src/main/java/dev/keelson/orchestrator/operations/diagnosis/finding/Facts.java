@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.diagnosis.finding;
 
 import dev.keelson.orchestrator.admission.webhook.FailedCalls.Outage;
 import dev.keelson.orchestrator.cache.entry.Entry;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.restore.volume;
 
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.volume.data.BackupRecord;

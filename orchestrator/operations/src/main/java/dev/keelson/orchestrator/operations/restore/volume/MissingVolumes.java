@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.operations.restore.volume;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Agents;

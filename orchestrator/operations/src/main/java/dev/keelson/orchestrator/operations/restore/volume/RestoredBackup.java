@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.operations.restore.volume;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.shared.Records;

@@ -1,0 +1,36 @@
+package dev.keelson.commands.history;
+
+import static java.net.URLEncoder.encode;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.keelson.base.GoQuote;
+import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.ApiClient;
+import java.io.PrintWriter;
+import java.util.Optional;
+
+/** Prints the changes in a namespace. */
+record NamespaceReport(ApiClient client, String namespace, PrintWriter out, PrintWriter err) {
+  /** The most that a server lists. */
+  private static final int CHANGES_MAX = 5_000;
+
+  /** @param since a parameter of {@link HistoryRoutes#since}, or empty */
+  void table(String since, Optional<String> user, int limit) {
+    var answer = HistoryRoutes.read(client, "changes",
+        "?namespace=" + encode(namespace, UTF_8) + since + "&limit=" + (user.isPresent() ? CHANGES_MAX : limit));
+    if (answer.path("forbidden").asBoolean()) {
+      throw new UserError("you may not list any objects in the namespace " + GoQuote.quote(namespace)
+          + "; choose another with --namespace");
+    }
+    var changes = answer.path("changes").valueStream()
+        .filter(change -> user.map(change.path("user").asText()::equals).orElse(true)).toList();
+    if (changes.isEmpty()) {
+      err.println("No changes found in the namespace " + GoQuote.quote(namespace) + ".");
+    } else {
+      HistoryText.tableWithObjects(changes.stream().limit(limit).toList().reversed()).forEach(out::println);
+    }
+    if (answer.path("more").asBoolean() || changes.size() > limit) {
+      err.println("Older changes are left out; --limit reaches the newest " + CHANGES_MAX + " of the namespace.");
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.keelson.commands.why;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.commands.history.HistoryText;
+import dev.keelson.localcluster.plan.Scripts;
+import dev.keelson.orchestrator.operations.status.Health;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Formats a diagnosis for a terminal. Findings quote users' texts, so control characters are escaped. */
+final class WhyText {
+  private static final int RELATED_MAX = 3;
+  /** A deletion that is under way cannot be undone. */
+  private static final List<String> UNSTOPPABLE = List.of("StuckDeleting", "PodStuckTerminating");
+
+  private final StringBuilder text = new StringBuilder();
+  private final List<String> clusterFlags;
+
+  private WhyText(List<String> clusterFlags) {
+    this.clusterFlags = clusterFlags;
+  }
+
+  /** @param clusterFlags make a printed command act on the same cluster */
+  static String of(WhyReport report, List<String> clusterFlags) {
+    var out = new WhyText(clusterFlags);
+    if (!report.texts("cluster").isEmpty()) {
+      out.line("The cluster needs attention; see \"keelson status\":");
+      report.texts("cluster").forEach(problem -> out.line("  " + problem));
+      out.line("");
+    }
+    report.document().path("findings").forEach(out::finding);
+    out.summary(report);
+    return out.text.toString();
+  }
+
+  private void finding(JsonNode finding) {
+    var namespace = finding.at("/object/namespace").asText();
+    line(finding.path("severity").asText().toUpperCase(Locale.ROOT) + " " + name(finding.path("object"))
+        + (namespace.isEmpty() ? "" : " in " + namespace) + " (" + finding.path("code").asText() + ")");
+    field("Cause", finding.path("cause").asText());
+    field("Remedy", finding.path("remedy").asText());
+    field("Since", finding.path("since").asText());
+    int others = finding.path("related").size() + finding.path("relatedOmitted").asInt() - RELATED_MAX;
+    field("Related", finding.path("related").valueStream().limit(RELATED_MAX).map(WhyText::name)
+        .collect(Collectors.joining(", ")) + (others > 0 ? " and " + others + " more" : ""));
+    var look = finding.path("look");
+    if (look.has("container")) {
+      field("Logs", command("kubectl logs", look.at("/object/name").asText(), look.path("object")) + " -c "
+          + Scripts.word(look.path("container").asText())
+          + (look.path("previous").asBoolean() ? " --previous" : ""));
+    }
+    if (finding.has("change")) {
+      change(finding.path("change"));
+      if (!UNSTOPPABLE.contains(finding.path("code").asText())) {
+        undo(finding.path("change"));
+      }
+    }
+    line("");
+  }
+
+  private void change(JsonNode change) {
+    var verb = switch (change.path("operation").asText()) {
+      case "create" -> "created";
+      case "delete" -> "deleted";
+      default -> change.has("deletionRequested") ? "requested the deletion of" : "changed";
+    };
+    field("Last change", change.path("user").asText() + " " + verb + " " + name(change) + " at "
+        + change.path("time").asText());
+  }
+
+  private void undo(JsonNode change) {
+    var group = change.path("group").asText();
+    // Custom resources, whose groups have a dot, may share their kind with others.
+    var kind = change.path("kind").asText().toLowerCase(Locale.ROOT) + (group.contains(".") ? "." + group : "");
+    field(change.path("operation").asText().equals("create") ? "Undo (delete)" : "Undo",
+        command("keelson history", kind + "/" + change.path("name").asText(), change)
+            + " --undo --revision=" + change.path("revision").asLong());
+  }
+
+  private String command(String program, String argument, JsonNode object) {
+    var words = new ArrayList<>(List.of(argument));
+    var namespace = object.path("namespace").asText();
+    if (!namespace.isEmpty()) {
+      words.addAll(List.of("-n", namespace));
+    }
+    words.addAll(clusterFlags);
+    return program + " " + words.stream().map(Scripts::word).collect(Collectors.joining(" "));
+  }
+
+  private void summary(WhyReport report) {
+    int count = report.document().path("findings").size();
+    if (count > 0) {
+      line("Found " + count + (count == 1 ? " problem" : " problems") + " for " + report.subject() + ".");
+    } else if (report.problems() > 0) {
+      line("Found nothing else for " + report.subject() + ".");
+    } else {
+      line((report.health() == Health.HEALTHY ? "Found no problems for " : "No verdict for ") + report.subject() + ".");
+    }
+    if (report.document().path("more").asBoolean()) {
+      line("More findings were left out; name a namespace or an object.");
+    }
+    int pending = report.document().path("pending").asInt();
+    if (pending > 0) {
+      line(pending + (pending == 1 ? " object is" : " objects are") + " not ready yet; check again in a minute.");
+    }
+    report.texts("failed").forEach(this::line);
+    if (!report.texts("unchecked").isEmpty()) {
+      line("Not checked, because you may not read them: " + String.join(", ", report.texts("unchecked")) + ".");
+    }
+  }
+
+  private static String name(JsonNode object) {
+    return object.path("kind").asText() + " " + object.path("name").asText();
+  }
+
+  private void field(String label, String value) {
+    if (!value.isEmpty()) {
+      line("  %-15s%s".formatted(label + ":", value));
+    }
+  }
+
+  private void line(String line) {
+    text.append(HistoryText.line(line)).append('\n');
+  }
+}

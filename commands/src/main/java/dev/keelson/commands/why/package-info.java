@@ -1,0 +1,9 @@
+/**
+ * The command {@code keelson why}. It prints a server's diagnosis, and the health of members and nodes. No state.
+ *
+ * <p>Must not know: the checks.
+ */
+@NullMarked
+package dev.keelson.commands.why;
+
+import org.jspecify.annotations.NullMarked;

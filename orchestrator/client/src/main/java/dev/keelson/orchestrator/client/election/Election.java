@@ -1,0 +1,344 @@
+package dev.keelson.orchestrator.client.election;
+
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.coordination.v1.Lease;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes part in a leader election until it is closed, and runs the leader's tasks while it leads. One thread.
+ *
+ * <p>As in client-go, a candidate takes over when it has not seen the record change for the duration of a lease, by its
+ * own clock. {@link Takeover} may allow it earlier. A watch only ends the pause between two attempts, so the election
+ * also works while that watch is broken.
+ */
+public final class Election implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+
+  private final ApiClient client;
+  private final ObjectKey key;
+  private final String identity;
+  private final ElectionTimes terms;
+  private final Takeover takeover;
+  private final InstantSource clock;
+  private final Supplier<AutoCloseable> work;
+  private final BooleanSupplier afterRenewal;
+  private final Thread thread;
+  private final Semaphore news = new Semaphore(0);
+  private ElectionTimes granted; // the times with which the lease was written last
+  private boolean isWatching;
+  private boolean isStoreFull; // a write of this round was refused for that reason
+  private boolean leadsUnwritten;
+  private Duration standbyPause = Duration.ZERO;
+  private Optional<AutoCloseable> leading = Optional.empty();
+  private Instant renewed = Instant.MIN;
+  private String seenVersion = "";
+  private Instant seen = Instant.MIN;
+  private Optional<Lease> own = Optional.empty(); // the lease as this candidate has written it last
+
+  private Election(ApiClient client, Candidate candidate, InstantSource clock, Supplier<AutoCloseable> work,
+      BooleanSupplier afterRenewal) {
+    this.afterRenewal = afterRenewal;
+    this.client = client;
+    this.key = candidate.lease();
+    this.identity = candidate.identity();
+    this.terms = candidate.times();
+    this.granted = terms;
+    this.takeover = candidate.takeover();
+    this.clock = clock;
+    this.work = work;
+    this.thread = Thread.ofVirtual().name("election " + key.name()).unstarted(this::run);
+  }
+
+  /**
+   * Begins to stand.
+   *
+   * @param work begins the leader's work, and gives what ends it
+   */
+  public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
+      Supplier<AutoCloseable> work) {
+    return start(client, candidate, clock, work, () -> true);
+  }
+
+  /**
+   * The same with a task that runs each time the lease is acquired or renewed. If it returns false, this candidate
+   * cannot do the leader's work: it gives the lease back, and lets the others try first.
+   */
+  public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
+      Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
+    var election = new Election(client, candidate, clock, work, afterRenewal);
+    election.thread.start();
+    return election;
+  }
+
+  /** Ends the leader's work and gives the lease back, so that another can follow at once. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    try {
+      thread.join(terms.retry());
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void run() {
+    var selection = new Selection(key.namespace(), "", "metadata.name=" + key.name());
+    var stopListening = takeover.listen(news::release);
+    try (var watch = TypedInformer.start(client, Lease.TYPE, selection, new Random(identity.hashCode()))) {
+      watch.listen((_, lease) -> {
+        if (lease.filter(changed -> holder(changed).equals(identity)).isEmpty()) {
+          news.release();
+        }
+      });
+      while (true) {
+        news.drainPermits();
+        isWatching = watch.synced().isDone();
+        var _ = news.tryAcquire(attempt().toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } catch (InterruptedException ending) {
+      resign("shutting down");
+    } finally {
+      stopListening.run();
+    }
+  }
+
+  /** A single failure must not leave the cluster without a leader. Returns the pause until the next attempt. */
+  private Duration attempt() throws InterruptedException {
+    try {
+      return round();
+    } catch (RuntimeException broken) {
+      LOG.error("Leader election for lease {} failed; will retry in {}", key, terms.retry(), broken);
+      return terms.retry();
+    }
+  }
+
+  private Duration round() throws InterruptedException {
+    if (takeover.isFencedOut()) {
+      stepBack("the store rejects its writes");
+    }
+    if (takeover.isLeaving()) {
+      resign("its server is short of disk space, or its machine is shutting down");
+      return terms.retry();
+    }
+    standbyPause = terms.retry();
+    var began = clock.instant();
+    isStoreFull = false;
+    boolean written = renew() || hold();
+    leadsUnwritten = !written && isStoreFull && mayLeadUnwritten();
+    boolean held = written || leadsUnwritten;
+    if (held && isOver(began, granted.renewDeadline())) {
+      return Duration.ZERO; // the response is so late that another candidate may have the lease by now
+    }
+    if (held) {
+      renewed = clock.instant();
+      if (leading.isEmpty()) {
+        LOG.info("{} became the leader of lease {}", identity, key);
+        leading = Optional.of(work.get());
+      }
+      if (!afterRenewal.getAsBoolean()) {
+        resign("it cannot do the leader's work");
+        Thread.sleep(terms.renewDeadline());
+        return Duration.ZERO;
+      }
+    } else if (leading.isPresent() && isOver(renewed, granted.renewDeadline())) {
+      stepBack("the lease could not be renewed");
+    }
+    return held ? granted.renewal() : standbyPause;
+  }
+
+  /** A leader knows the stored record as long as no other client writes it, so it need not read it first. */
+  private boolean renew() {
+    var known = own;
+    own = Optional.empty();
+    try {
+      return leading.isPresent() && known.isPresent() && write(known.get(), false);
+    } catch (Unreachable broken) {
+      LOG.debug("{}: {}", key, broken.getMessage());
+      return false;
+    }
+  }
+
+  /** The read is linearizable, so it also proves that this server is in contact with a majority. */
+  private boolean mayLeadUnwritten() {
+    try {
+      var lease = client.find(Lease.TYPE, key).orElseGet(Lease::empty);
+      return takeover.leadsWhileStoreIsFull(lease, holder(lease), identity, clock.instant());
+    } catch (Refusal | Unreachable failed) {
+      LOG.debug("{}: {}", key, failed.getMessage());
+      return false;
+    }
+  }
+
+  private boolean isOver(Instant since, Duration time) {
+    return since.equals(Instant.MIN) || !clock.instant().isBefore(since.plus(time));
+  }
+
+  /** Whether the lease is ours now. */
+  private boolean hold() {
+    try {
+      var found = client.find(Lease.TYPE, key);
+      if (found.isEmpty()) {
+        return leading.isPresent() ? create() : takeover.acquire(this::create);
+      }
+      var lease = found.get();
+      var holder = holder(lease);
+      observe(lease);
+      if (holder.equals(identity)) {
+        return leading.isPresent() ? write(lease, false) : takeover.acquire(() -> write(lease, false));
+      }
+      if (leading.isPresent() && !leadsUnwritten) {
+        stepBack(holder + " holds the lease");
+        return false;
+      }
+      return holder.isEmpty() ? takeover.acquire(() -> write(lease, true)) : succeed(lease, holder);
+    } catch (Refusal | Unreachable failed) {
+      LOG.debug("{}: {}", key, failed.getMessage());
+      return false;
+    }
+  }
+
+  private boolean succeed(Lease lease, String holder) {
+    if (takeover.isDue(lease, holder, clock.instant())) {
+      LOG.info("Taking lease {} before it expires: the server of its holder {} has stopped responding", key, holder);
+    } else if (!ends(lease)) {
+      standbyPause = untilOverdue(lease);
+      return false;
+    }
+    boolean acquired = takeover.acquire(() -> write(lease, true));
+    if (acquired) {
+      takeover.changedHands(clock.instant());
+    }
+    return acquired;
+  }
+
+  /** While renewals arrive through the watch, a standby need not poll. */
+  private Duration untilOverdue(Lease lease) {
+    var patience = Collections.min(List.of(terms.renewal().plus(terms.retry()), leaseTime(lease)));
+    var left = Duration.between(clock.instant(), seen.plus(patience));
+    return isWatching && left.compareTo(terms.retry()) > 0 ? left : terms.retry();
+  }
+
+  private static String holder(Lease lease) {
+    return lease.spec().holderIdentity().orElse("");
+  }
+
+  /**
+   * Whether the leader's time is over. When that is near it is waited for, instead of looking again a retry later; a
+   * leader that renews meanwhile stays, since the lease is then not the one that is written over.
+   */
+  private boolean ends(Lease lease) {
+    var end = seen.plus(leaseTime(lease));
+    var left = Duration.between(clock.instant(), end);
+    if (left.isPositive() && left.compareTo(terms.retry()) < 0) {
+      LockSupport.parkNanos(left.toNanos());
+    }
+    return !Thread.currentThread().isInterrupted() && !clock.instant().isBefore(end);
+  }
+
+  private void observe(Lease lease) {
+    var version = lease.metadata().resourceVersion();
+    if (!version.equals(seenVersion)) {
+      seenVersion = version;
+      seen = clock.instant();
+    }
+  }
+
+  private Duration leaseTime(Lease lease) {
+    return Duration.ofSeconds(lease.spec().leaseDurationSeconds().orElse(leaseSeconds(terms)));
+  }
+
+  private static int leaseSeconds(ElectionTimes times) {
+    return Math.toIntExact(times.lease().toSeconds());
+  }
+
+  private boolean write(Lease lease, boolean isNew) {
+    var spec = lease.editSpec();
+    var now = clock.instant();
+    if (isNew) {
+      spec.setAcquireTime(now).setLeaseTransitions(spec.leaseTransitions().orElse(0) + 1);
+    }
+    var times = takeover.times(terms);
+    spec.setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(times)).setRenewTime(now);
+    takeover.annotate(lease, identity);
+    try {
+      var written = client.update(Lease.TYPE, lease);
+      observe(written);
+      own = Optional.of(written);
+      granted = times;
+      return true;
+    } catch (Refusal lost) {
+      isStoreFull = lost.isStoreFull();
+      LOG.debug("{}: {}", key, lost.text());
+      return false;
+    }
+  }
+
+  private boolean create() {
+    var lease = Lease.empty();
+    lease.editMetadata().setName(key.name()).setNamespace(key.namespace());
+    var now = clock.instant();
+    lease.editSpec().setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(terms))
+        .setAcquireTime(now).setRenewTime(now).setLeaseTransitions(0);
+    takeover.annotate(lease, identity);
+    try {
+      observe(client.create(Lease.TYPE, key.namespace(), lease));
+      granted = terms;
+      return true;
+    } catch (Refusal lost) {
+      isStoreFull = lost.isStoreFull();
+      LOG.debug("{}: {}", key, lost.text());
+      return false;
+    }
+  }
+
+  private void resign(String why) {
+    if (leading.isPresent()) {
+      stepBack(why);
+      giveBack();
+    }
+  }
+
+  private void stepBack(String why) {
+    var work = leading;
+    leading = Optional.empty();
+    work.ifPresent(held -> {
+      takeover.changedHands(clock.instant());
+      LOG.warn("{} is no longer the leader of lease {}: {}", identity, key, why);
+      try {
+        held.close();
+      } catch (Exception failed) {
+        LOG.error("Failed to stop the leader's work for lease {}", key, failed);
+      }
+    });
+  }
+
+  private void giveBack() {
+    try {
+      var lease = client.get(Lease.TYPE, key);
+      if (holder(lease).equals(identity)) {
+        lease.editSpec().setHolderIdentity("").setLeaseDurationSeconds(1);
+        client.update(Lease.TYPE, lease);
+      }
+    } catch (Refusal | Unreachable left) {
+      LOG.debug("Failed to release lease {}; it will expire", key);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package dev.keelson.orchestrator.client.event;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.event.Correlator.Verdict;
+import dev.keelson.orchestrator.client.event.Correlator.Written;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Event;
+import java.time.InstantSource;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes events to the API, one after the other, on a thread of its own. */
+public final class EventWriter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
+
+  private final ApiClient client;
+  private final InstantSource clock;
+  private final BlockingQueue<SourcedEvent> waiting = new ArrayBlockingQueue<>(Limits.WAITING_MAX);
+  private final Correlator correlator = new Correlator();
+  private final Thread thread;
+
+  private record SourcedEvent(EventSource source, ObjectEvent event) {}
+
+  private EventWriter(ApiClient client, InstantSource clock) {
+    this.client = client;
+    this.clock = clock;
+    this.thread = Thread.ofVirtual().name("events").unstarted(this::run);
+  }
+
+  public static EventWriter start(ApiClient client, InstantSource clock) {
+    var writer = new EventWriter(client, clock);
+    writer.thread.start();
+    return writer;
+  }
+
+  /** The recorder of one component. */
+  public EventRecorder recorder(EventSource source) {
+    return new EventRecorder() {
+      @Override
+      public void record(ObjectNode about, EventType type, String reason, String message) {
+        recordPart(about, "", type, reason, message);
+      }
+
+      @Override
+      public void recordPart(ObjectNode about, String fieldPath, EventType type, String reason, String message) {
+        offer(source, new ObjectEvent(ObjectEvent.Subject.of(ApiObject.of(about)), fieldPath, type, reason, message,
+            clock.instant()));
+      }
+    };
+  }
+
+  private void offer(EventSource source, ObjectEvent event) {
+    if (!waiting.offer(new SourcedEvent(source, event))) {
+      LOG.debug("Dropped an event from {}: {}", source.component(), event.message());
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        var next = waiting.take();
+        try {
+          write(next.source(), next.event());
+        } catch (Refusal | Unreachable lost) {
+          LOG.debug("Failed to write an event from {}: {}", next.source().component(), lost.getMessage());
+        }
+      }
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void write(EventSource source, ObjectEvent event) {
+    switch (correlator.correlate(source, event)) {
+      case Verdict.Drop() -> { }
+      case Verdict.Create create -> create(source, event, create);
+      case Verdict.Count count -> count(source, event, count);
+    }
+  }
+
+  private void create(EventSource source, ObjectEvent event, Verdict.Create create) {
+    var created = client.create(Event.TYPE, event.namespace(), event.event(source, create.message()));
+    correlator.written(create.same(), new Written(created.name(), 1));
+  }
+
+  private void count(EventSource source, ObjectEvent event, Verdict.Count count) {
+    var body = Event.empty().setCount(count.written().count())
+        .setMessage(count.message()).setLastTimestamp(event.at());
+    try {
+      client.patch(Event.TYPE, new ObjectKey(event.namespace(), count.written().name()), Patch.strategic(body));
+      correlator.written(count.same(), count.written());
+    } catch (Refusal refused) {
+      if (refused.reason() != Reason.NOT_FOUND) {
+        throw refused;
+      }
+      // Events are kept for an hour.
+      correlator.forget(count.same());
+      create(source, event, new Verdict.Create(count.same(), count.message()));
+    }
+  }
+}

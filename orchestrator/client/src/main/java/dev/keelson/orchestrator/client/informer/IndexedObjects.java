@@ -1,0 +1,217 @@
+package dev.keelson.orchestrator.client.informer;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
+import dev.keelson.orchestrator.view.ListView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The objects of an informer with their indexes, guarded by one lock. */
+final class IndexedObjects implements Indexer {
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Map<ObjectKey, Held> byKey = new HashMap<>();
+  private final Map<String, Map<ObjectKey, Held>> byNamespace = new HashMap<>();
+  private final Map<String, Map<ObjectKey, Held>> byOwner = new HashMap<>();
+  private final Map<String, Map<ObjectKey, Held>> byNode = new HashMap<>();
+  private final LazyIndex byLabel = new LazyIndex(byKey, Labels::of, ObjectKey::namespace);
+  private final LazyIndex bySelector = new LazyIndex(byKey, Labels::selector, ObjectKey::namespace);
+  private final LazyIndex byUid = new LazyIndex(byKey, object -> Map.of("", ApiObject.of(object).uid()), _ -> "");
+
+  /** Returns what was there. */
+  Optional<ObjectNode> put(ObjectNode object) {
+    lock.lock();
+    try {
+      var key = key(object);
+      var held = Held.of(key, object);
+      var before = Optional.ofNullable(byKey.put(key, held)).map(Held::object);
+      before.filter(old -> !isLinkedAlike(old, object)).ifPresent(old -> unlink(key, old));
+      byNamespace.computeIfAbsent(key.namespace(), _ -> new HashMap<>()).put(key, held);
+      references(object).forEach(owner -> byOwner.computeIfAbsent(owner.uid(), _ -> new HashMap<>()).put(key, held));
+      var node = node(object);
+      if (!node.isEmpty()) {
+        byNode.computeIfAbsent(node, _ -> new HashMap<>()).put(key, held);
+      }
+      changed(key, before, Optional.of(object));
+      return before;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns what was there. */
+  Optional<ObjectNode> remove(ObjectKey key) {
+    lock.lock();
+    try {
+      var before = Optional.ofNullable(byKey.remove(key)).map(Held::object);
+      before.ifPresent(old -> {
+        take(byNamespace, key.namespace(), key);
+        unlink(key, old);
+      });
+      changed(key, before, Optional.empty());
+      return before;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void changed(ObjectKey key, Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    byLabel.changed(key, before, after);
+    bySelector.changed(key, before, after);
+    byUid.changed(key, before, after);
+  }
+
+  private static boolean isLinkedAlike(ObjectNode one, ObjectNode other) {
+    return references(one).json().equals(references(other).json()) && node(one).equals(node(other));
+  }
+
+  private void unlink(ObjectKey key, ObjectNode old) {
+    references(old).forEach(owner -> take(byOwner, owner.uid(), key));
+    take(byNode, node(old), key);
+  }
+
+  List<ObjectKey> keys() {
+    lock.lock();
+    try {
+      return List.copyOf(byKey.keySet());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public Optional<ObjectNode> get(ObjectKey key) {
+    lock.lock();
+    try {
+      return Optional.ofNullable(byKey.get(key)).map(Held::object);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public List<ObjectNode> all() {
+    return locked(() -> objects(byKey));
+  }
+
+  @Override
+  public List<ObjectNode> inNamespace(String namespace) {
+    return of(byNamespace, namespace);
+  }
+
+  @Override
+  public int size() {
+    return locked(byKey::size);
+  }
+
+  @Override
+  public List<ObjectNode> labelled(String namespace, Map<String, String> labels) {
+    if (labels.isEmpty()) {
+      return inNamespace(namespace);
+    }
+    var candidates = locked(() -> objects(labels.entrySet().stream()
+        .map(label -> byLabel.find(namespace, label.getKey(), label.getValue()))
+        .min(Comparator.comparingInt(Set::size)).orElseThrow().stream()));
+    return candidates.stream().filter(object -> Labels.hasAll(object, labels)).toList();
+  }
+
+  @Override
+  public List<ObjectNode> selecting(String namespace, Map<String, String> labels) {
+    var candidates = locked(() -> objects(labels.entrySet().stream()
+        .flatMap(label -> bySelector.find(namespace, label.getKey(), label.getValue()).stream()).distinct()));
+    return candidates.stream().filter(service -> Labels.selects(service, labels)).toList();
+  }
+
+  @Override
+  public boolean hasUid(String uid) {
+    return locked(() -> !byUid.find("", "", uid).isEmpty());
+  }
+
+  @Override
+  public List<ObjectNode> controlledBy(String ownerUid) {
+    var owned = ownedBy(ownerUid);
+    var controlled = new ArrayList<ObjectNode>(owned.size());
+    JsonNode last = MissingNode.getInstance();
+    boolean controls = false;
+    for (var object : owned) {
+      var references = references(object);
+      if (!references.json().equals(last)) { // the pods of a template usually share one instance
+        last = references.json();
+        controls = references.stream()
+            .anyMatch(owner -> owner.controller().orElse(false) && owner.uid().equals(ownerUid));
+      }
+      if (controls) {
+        controlled.add(object);
+      }
+    }
+    return controlled;
+  }
+
+  @Override
+  public List<ObjectNode> ownedBy(String ownerUid) {
+    return of(byOwner, ownerUid);
+  }
+
+  @Override
+  public List<ObjectNode> onNode(String node) {
+    return of(byNode, node);
+  }
+
+  private List<ObjectNode> of(Map<String, Map<ObjectKey, Held>> index, String value) {
+    return locked(() -> objects(index.getOrDefault(value, Map.of())));
+  }
+
+  private <T> T locked(Supplier<T> read) {
+    lock.lock();
+    try {
+      return read.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private List<ObjectNode> objects(Stream<ObjectKey> keys) {
+    return keys.map(key -> requireNonNull(byKey.get(key)).object()).toList();
+  }
+
+  private static List<ObjectNode> objects(Map<ObjectKey, Held> objects) {
+    var all = new ArrayList<ObjectNode>(objects.size());
+    objects.values().forEach(held -> all.add(held.object()));
+    return all;
+  }
+
+  /** Namespaces are few. */
+  private static ObjectKey key(ObjectNode object) {
+    var metadata = ApiObject.of(object).metadata();
+    return new ObjectKey(metadata.namespace().intern(), metadata.name());
+  }
+
+  private static void take(Map<String, Map<ObjectKey, Held>> index, String value, ObjectKey key) {
+    index.computeIfPresent(value, (_, objects) -> {
+      objects.remove(key);
+      return objects.isEmpty() ? null : objects;
+    });
+  }
+
+  private static String node(ObjectNode object) {
+    return Pod.of(object).spec().nodeName();
+  }
+
+  private static ListView<OwnerReference> references(ObjectNode object) {
+    return ApiObject.of(object).metadata().ownerReferences();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.keelson.orchestrator.client.informer;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The cached objects of a resource, without their managedFields. They may be older than those on the server. They are
+ * shared and frozen, so change a {@code deepCopy}. Any thread.
+ */
+public interface Indexer {
+  Optional<ObjectNode> get(ObjectKey key);
+
+  /** In no promised order. */
+  List<ObjectNode> all();
+
+  List<ObjectNode> inNamespace(String namespace);
+
+  default int size() {
+    return all().size();
+  }
+
+  /** Those of a namespace that have all these labels. Without an index, a walk over the namespace. */
+  default List<ObjectNode> labelled(String namespace, Map<String, String> labels) {
+    return inNamespace(namespace).stream().filter(object -> Labels.hasAll(object, labels)).toList();
+  }
+
+  /** The Services of a namespace whose selector is not empty, and matches these labels. */
+  default List<ObjectNode> selecting(String namespace, Map<String, String> labels) {
+    return inNamespace(namespace).stream().filter(service -> Labels.selects(service, labels)).toList();
+  }
+
+  default boolean hasUid(String uid) {
+    return all().stream().anyMatch(object -> ApiObject.of(object).uid().equals(uid));
+  }
+
+  /** Those that the owner of this uid controls: with an owner reference whose {@code controller} is true. */
+  List<ObjectNode> controlledBy(String ownerUid);
+
+  /** Those that name the owner of this uid, in charge or not. Without an index, a walk over all. */
+  default List<ObjectNode> ownedBy(String ownerUid) {
+    return all().stream().filter(object -> ApiObject.of(object).metadata().ownerReferences().stream()
+        .anyMatch(owner -> owner.uid().equals(ownerUid))).toList();
+  }
+
+  /** Those whose {@code spec.nodeName} is this: the pods of a node. Without an index, a walk over all. */
+  default List<ObjectNode> onNode(String node) {
+    return all().stream().filter(object -> Pod.of(object).spec().nodeName().equals(node)).toList();
+  }
+}

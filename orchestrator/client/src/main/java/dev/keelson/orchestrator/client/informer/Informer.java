@@ -1,0 +1,302 @@
+package dev.keelson.orchestrator.client.informer;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.ChangeEvent;
+import dev.keelson.orchestrator.client.ChangeStream;
+import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.status.Reason;
+import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.value.Trees;
+import dev.keelson.orchestrator.value.frozen.FrozenTrees;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists a resource, then watches it. After a gap it lists again and reports the differences. One thread; a new listener
+ * first gets all existing objects, and then every change, under one lock.
+ */
+public final class Informer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Informer.class);
+
+  /** As client-go: a server that comes back is not asked by all at once. */
+  private static final Duration PAUSE_MIN = Duration.ofMillis(800);
+
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+  /** While the API is down: such attempts cost it nothing, and work must resume within seconds when it is back. */
+  private static final Duration OUTAGE_PAUSE_MAX = Duration.ofSeconds(2);
+
+  /** After a broken watch: the client may have switched servers, and must learn of the dead one's endpoints soon. */
+  private static final Duration RECONNECT_PAUSE = Duration.ofMillis(300);
+
+  /** Longer lists get the usual pause, because all nodes of a large cluster would request them at once. */
+  private static final int RECONNECT_OBJECTS_MAX = 500;
+
+  private final ApiClient client;
+  private final ResourceType type;
+  private final Selection selection;
+  private final RandomGenerator random;
+  private final Consumer<ObjectNode> trimming;
+  private final Predicate<ObjectNode> keptWhole;
+  private final IndexedObjects objects = new IndexedObjects();
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final ReentrantLock notifying = new ReentrantLock();
+  private final CompletableFuture<Void> synced = new CompletableFuture<>();
+  private final AtomicReference<Optional<ChangeStream>> stream = new AtomicReference<>(Optional.empty());
+  private final Thread thread;
+  private volatile boolean closed;
+  private String version = "";
+  private Duration pause = PAUSE_MIN;
+  private String lastRefusal = "";
+
+  private Informer(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
+      Consumer<ObjectNode> trimming, Predicate<ObjectNode> keptWhole) {
+    this.client = client;
+    this.type = type;
+    this.selection = selection;
+    this.random = random;
+    this.trimming = trimming;
+    this.keptWhole = keptWhole;
+    this.thread = Thread.ofVirtual().name("informer " + type).unstarted(this::run);
+  }
+
+  /** Starts listing; what it knows is complete once {@link #synced} is. */
+  public static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random) {
+    return start(client, type, selection, random, _ -> { }, _ -> true);
+  }
+
+  /**
+   * The same for many large objects of which only parts are needed.
+   *
+   * @param trimming removes unused parts from each; names and versions must stay
+   */
+  public static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
+      Consumer<ObjectNode> trimming) {
+    return start(client, type, selection, random, trimming, _ -> false);
+  }
+
+  /** @param keptWhole objects that need no trimming, and so no copy */
+  static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
+      Consumer<ObjectNode> trimming, Predicate<ObjectNode> keptWhole) {
+    var informer = new Informer(client, type, selection, random, trimming, keptWhole);
+    informer.thread.start();
+    return informer;
+  }
+
+  public Indexer indexer() {
+    return objects;
+  }
+
+  /** Completes when all that there was at the start is known. */
+  public CompletableFuture<Void> synced() {
+    return synced;
+  }
+
+  /** Calls the listener for all existing objects, and then for every change, until the returned task is run. */
+  public Runnable listen(Listener listener) {
+    notifying.lock();
+    try {
+      objects.all().forEach(object -> listener.changed(Optional.empty(), Optional.of(object)));
+      listeners.add(listener);
+    } finally {
+      notifying.unlock();
+    }
+    return () -> listeners.remove(listener);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    stream.get().ifPresent(ChangeStream::close);
+    thread.interrupt();
+  }
+
+  private void run() {
+    while (!closed) {
+      try {
+        if (version.isEmpty()) {
+          list();
+        }
+        follow();
+      } catch (Refusal refused) {
+        relist(refused);
+      } catch (Unreachable broken) {
+        LOG.debug("{}: {}", type, broken.getMessage());
+        boolean soon = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
+        // The store may be restored meanwhile and pass this version again, so that no server could tell.
+        version = "";
+        pause(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
+      } catch (RuntimeException broken) {
+        if (!closed) {
+          LOG.error("Failed to watch {}; will list it again", type, broken);
+        }
+        version = "";
+        pause();
+      }
+    }
+  }
+
+  private void relist(Refusal refused) {
+    version = "";
+    // Only custom resources disappear, with their CRD. The objects of a built-in resource still exist when an older
+    // server or a proxy does not find it; a node would otherwise stop its pods or drop its network policies.
+    boolean staysKnown = type.group().isEmpty() || (ResourceTypes.ALL.contains(type) && !objects.keys().isEmpty());
+    if (refused.reason() == Reason.NOT_FOUND && !staysKnown) {
+      LOG.debug("{} is not served", type);
+      objects.keys().forEach(this::remove);
+      if (ResourceTypes.isNewer(type)) {
+        synced.complete(null);
+      }
+      pause();
+      return;
+    }
+    boolean fellBehind = refused.reason() == Reason.EXPIRED || refused.reason() == Reason.GONE;
+    if (!fellBehind) {
+      if (!refused.text().equals(lastRefusal)) {
+        LOG.warn("Failed to list or watch {}: {}", type, refused.text());
+      }
+      lastRefusal = refused.text();
+      pause(refused.code() >= 500 ? OUTAGE_PAUSE_MAX : PAUSE_MAX);
+    }
+  }
+
+  private void list() {
+    var page = client.listForCache(type, selection, this::compact);
+    var gone = new HashSet<>(objects.keys());
+    for (var object : page.items()) {
+      gone.remove(ObjectKey.of(object));
+      var known = objects.get(ObjectKey.of(object));
+      // Not by version: after a restore of the store, the same one may stand for other content.
+      if (known.isEmpty() || !Trees.same(known.get(), object)) {
+        put(FrozenTrees.freeze(object));
+      }
+    }
+    gone.forEach(this::remove);
+    version = page.resourceVersion();
+    lastRefusal = "";
+    pause = PAUSE_MIN;
+    synced.complete(null);
+  }
+
+  private void follow() {
+    boolean silent = true;
+    try (var changes = client.watch(type, selection, version)) {
+      stream.set(Optional.of(changes));
+      var change = closed ? Optional.<ChangeEvent>empty() : changes.next();
+      while (change.isPresent()) {
+        publish(change.get());
+        silent = false;
+        change = changes.next();
+      }
+    } finally {
+      stream.set(Optional.empty());
+    }
+    if (silent) {
+      pause(); // A server that cannot convert the next change ends the watch, and would do so without a rest.
+    }
+  }
+
+  private void publish(ChangeEvent change) {
+    switch (change.type()) {
+      case ADDED, MODIFIED -> put(trimmed(change.object()));
+      case DELETED -> remove(ObjectKey.of(change.object()));
+      case BOOKMARK -> { }
+    }
+    version = ApiObject.of(change.object()).metadata().resourceVersion();
+    pause = PAUSE_MIN;
+  }
+
+  /** The object itself if possible: in a server's process, it is then the same instance as in the watch cache. */
+  private ObjectNode trimmed(ObjectNode object) {
+    if (keptWhole.test(object) && !ApiObject.of(object).metadata().hasManagedFields()) {
+      return FrozenTrees.freeze(object);
+    }
+    var own = object.deepCopy();
+    trim(own);
+    return FrozenTrees.freeze(own);
+  }
+
+  /** Freezes a listed object before the next page is read. An ordinary tree takes ten times its bytes. */
+  private ObjectNode compact(ObjectNode object) {
+    if (FrozenTrees.isFrozen(object)) {
+      return trimmed(object);
+    }
+    trim(object);
+    return FrozenTrees.freeze(object);
+  }
+
+  /** Nobody here reads who wrote which field, and that is often half of an object. */
+  private void trim(ObjectNode object) {
+    ApiObject.of(object).editMetadata().removeManagedFields();
+    trimming.accept(object);
+  }
+
+  /** Another object under a known name, after a gap, is no change of the old one: that has gone. */
+  private void put(ObjectNode object) {
+    var key = ObjectKey.of(object);
+    var uid = ApiObject.of(object).uid();
+    objects.get(key).filter(old -> !ApiObject.of(old).uid().equals(uid)).ifPresent(_ -> remove(key));
+    notifying.lock();
+    try {
+      publish(objects.put(object), Optional.of(object));
+    } finally {
+      notifying.unlock();
+    }
+  }
+
+  private void remove(ObjectKey key) {
+    notifying.lock();
+    try {
+      objects.remove(key).ifPresent(before -> publish(Optional.of(before), Optional.empty()));
+    } finally {
+      notifying.unlock();
+    }
+  }
+
+  /**
+   * The object is already stored and will not be reported again, so a failing listener must not keep it from the
+   * others.
+   */
+  private void publish(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    for (var listener : listeners) {
+      try {
+        listener.changed(before, after);
+      } catch (RuntimeException broken) {
+        LOG.error("An event handler for {} failed", type, broken);
+      }
+    }
+  }
+
+  private void pause() {
+    pause(PAUSE_MAX);
+  }
+
+  private void pause(Duration max) {
+    if (closed) {
+      return;
+    }
+    try {
+      var now = pause.compareTo(max) < 0 ? pause : max;
+      Thread.sleep(now.plusMillis(random.nextLong(now.toMillis())));
+      pause = now.multipliedBy(2);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

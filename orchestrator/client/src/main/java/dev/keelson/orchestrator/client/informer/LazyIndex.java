@@ -1,0 +1,59 @@
+package dev.keelson.orchestrator.client.informer;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.object.ObjectKey;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds the keys of objects by pairs of texts, such as their labels. It is built by its first query, because most
+ * informers get none. Guarded by its owner's lock.
+ */
+final class LazyIndex {
+  private final Map<ObjectKey, Held> objects;
+  private final Function<ObjectNode, Map<String, String>> pairs;
+  private final Function<ObjectKey, String> scope;
+  private final Map<Term, Set<ObjectKey>> keys = new HashMap<>();
+  private boolean built;
+
+  private record Term(String scope, String name, String value) {}
+
+  /** @param scope what a query is limited to, such as the namespace */
+  LazyIndex(Map<ObjectKey, Held> objects, Function<ObjectNode, Map<String, String>> pairs,
+      Function<ObjectKey, String> scope) {
+    this.objects = objects;
+    this.pairs = pairs;
+    this.scope = scope;
+  }
+
+  /** Must be called for each change of the objects. */
+  void changed(ObjectKey key, Optional<ObjectNode> before, Optional<ObjectNode> after) {
+    if (!built) {
+      return;
+    }
+    var old = before.map(pairs).orElse(Map.of());
+    var now = after.map(pairs).orElse(Map.of());
+    if (old.equals(now)) {
+      return;
+    }
+    old.forEach((name, value) -> keys.computeIfPresent(new Term(scope.apply(key), name, value), (_, some) -> {
+      some.remove(key);
+      return some.isEmpty() ? null : some;
+    }));
+    now.forEach((name, value) ->
+        keys.computeIfAbsent(new Term(scope.apply(key), name, value), _ -> HashSet.newHashSet(1)).add(key));
+  }
+
+  /** For reading only, and only until the next change. */
+  Set<ObjectKey> find(String inScope, String name, String value) {
+    if (!built) {
+      built = true;
+      objects.forEach((key, held) -> changed(key, Optional.empty(), Optional.of(held.object())));
+    }
+    return keys.getOrDefault(new Term(inScope, name, value), Set.of());
+  }
+}

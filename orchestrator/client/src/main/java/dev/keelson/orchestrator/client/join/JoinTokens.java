@@ -1,0 +1,218 @@
+package dev.keelson.orchestrator.client.join;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
+import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.pki.Certificates;
+import dev.keelson.orchestrator.pki.DetachedSignature;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
+import dev.keelson.orchestrator.types.clientcmd.v1.Config;
+import dev.keelson.orchestrator.types.clientcmd.v1.NamedCluster;
+import dev.keelson.orchestrator.types.core.v1.ConfigMap;
+import dev.keelson.orchestrator.types.core.v1.Secret;
+import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
+import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
+import dev.keelson.orchestrator.types.rbac.v1.Role;
+import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
+import dev.keelson.orchestrator.value.Times;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates bootstrap tokens, and what nodes need to join with them: the signed information about the cluster, and
+ * permission to request a certificate. These are the same objects as kubeadm's, under our own names.
+ */
+public final class JoinTokens {
+  /** POST creates the server token, or a new one with {@code rotate}, and returns its {@code id} and {@code file}. */
+  public static final String SERVER_TOKEN_PATH = "/keelson/v1/server-token";
+
+  private static final String GROUP = "system:bootstrappers:keelson:nodes";
+  private static final String TYPE = "bootstrap.kubernetes.io/token";
+  private static final String FOR_NODES = "for nodes that join";
+  private static final String CSR_ROLES = "system:certificates.k8s.io:certificatesigningrequests:";
+  private static final ObjectKey INFO = new ObjectKey("kube-public", "cluster-info");
+
+  private final ApiClient client;
+  private final String server;
+  private final List<X509Certificate> authorities;
+  private final InstantSource clock;
+
+  /**
+   * For one cluster.
+   *
+   * @param server the URL that {@code cluster-info} names
+   * @param authorities the CAs of the API servers
+   */
+  public JoinTokens(ApiClient client, String server, List<X509Certificate> authorities, InstantSource clock) {
+    this.client = client;
+    this.server = server;
+    this.authorities = List.copyOf(authorities);
+    this.clock = clock;
+  }
+
+  /**
+   * Makes a token valid, unless it is. The key of a server token is not stored.
+   *
+   * @param lifetime zero for unlimited
+   */
+  public void register(JoinToken token, Duration lifetime) throws IOException {
+    make(Secret.TYPE, "kube-system", secret(token, lifetime));
+    admit();
+    introduce();
+    sign(token);
+  }
+
+  /** Whether {@code cluster-info} is signed with the token of that id, which is the last step of its registration. */
+  public static boolean isRegistered(ApiClient client, String id) {
+    return client.find(ConfigMap.TYPE, INFO).filter(info -> info.data().containsKey(signatureField(id))).isPresent();
+  }
+
+  static String signatureField(String id) {
+    return "jws-kubeconfig-" + id;
+  }
+
+  /** Invalidates the token with that id. */
+  public void revoke(String id) {
+    client.deleteIfThere(Secret.TYPE, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
+  }
+
+  /** Publishes the present CAs in {@code cluster-info}, if that exists, after the former ones were replaced. */
+  public void replaceAuthorities() throws IOException {
+    var kubeconfig = kubeconfig();
+    var info = client.find(ConfigMap.TYPE, INFO)
+        .filter(there -> !there.data().getOrZero("kubeconfig").equals(kubeconfig));
+    if (info.isEmpty()) {
+      return;
+    }
+    // With the signatures: a machine that finds an outdated one gives up, because it looks like a wrong token.
+    var patch = ConfigMap.empty();
+    var data = patch.editData();
+    data.put("kubeconfig", kubeconfig);
+    for (var secret : secrets()) {
+      var id = value(secret, "token-id");
+      if (info.get().data().containsKey(signatureField(id))) {
+        data.put(signatureField(id), DetachedSignature.of(kubeconfig, id, value(secret, "token-secret")));
+      }
+    }
+    client.patch(ConfigMap.TYPE, INFO, Patch.merge(patch));
+  }
+
+  /** Invalidates the node tokens that {@link #register} has made, and returns their number. */
+  public int revokeNodeTokens() {
+    var ids = secrets().stream().filter(secret -> value(secret, "description").equals(FOR_NODES))
+        .map(secret -> value(secret, "token-id")).toList();
+    ids.forEach(this::revoke);
+    return ids.size();
+  }
+
+  private List<Secret> secrets() {
+    return client.list(Secret.TYPE, new Selection("kube-system", "", "type=" + TYPE));
+  }
+
+  private static String value(Secret secret, String key) {
+    return new String(secret.data().getOrZero(key), StandardCharsets.UTF_8);
+  }
+
+  /** Permits nodes to get a path that is no resource, with a role and a binding of that name. */
+  public void letNodesRead(String name, String path) {
+    make(ClusterRole.TYPE, "",
+        ClusterRole.empty().setMetadata(named(name)).setRules(List.of(Permissions.paths("get", path))));
+    bind(name, name, "system:nodes");
+  }
+
+  private static String secretName(String id) {
+    return "bootstrap-token-" + id;
+  }
+
+  private Secret secret(JoinToken token, Duration lifetime) {
+    var secret = Secret.empty().setMetadata(named(secretName(token.id()))).setType(TYPE);
+    var data = secret.editStringData();
+    data.put("token-id", token.id());
+    data.put("token-secret", token.secret());
+    data.put("usage-bootstrap-authentication", "true");
+    data.put("usage-bootstrap-signing", "true");
+    data.put("auth-extra-groups", GROUP);
+    data.put("description", token.isForServers() ? "for servers and nodes that join" : FOR_NODES);
+    if (!lifetime.isZero()) {
+      data.put("expiration", Times.seconds(clock.instant().plus(lifetime)));
+    }
+    return secret;
+  }
+
+  /** Publishes the information for joining machines. */
+  private void introduce() throws IOException {
+    var role = "keelson:cluster-info";
+    make(Role.TYPE, INFO.namespace(),
+        Role.empty().setMetadata(named(role)).setRules(List.of(Permissions.toGet("configmaps", INFO.name()))));
+    make(RoleBinding.TYPE, INFO.namespace(), RoleBinding.empty().setMetadata(named(role))
+        .setRoleRef(Permissions.roleRef(Role.TYPE, role))
+        .setSubjects(List.of(Permissions.subject("User", "system:anonymous"))));
+    make(ConfigMap.TYPE, INFO.namespace(),
+        ConfigMap.empty().setMetadata(named(INFO.name())).setData(Map.of("kubeconfig", kubeconfig())));
+  }
+
+  private String kubeconfig() throws IOException {
+    var cluster = NamedCluster.empty().setName("");
+    cluster.editCluster().setServer(server)
+        .setCertificateAuthorityData(Certificates.pem(authorities).getBytes(StandardCharsets.US_ASCII));
+    var kubeconfig = Config.empty().setApiVersion("v1").setKind("Config").setClusters(List.of(cluster));
+    return new YAMLMapper().writeValueAsString(kubeconfig.json());
+  }
+
+  /** A controller does the same, but none runs for some seconds after a start or the loss of a server. */
+  private void sign(JoinToken token) {
+    var data = client.get(ConfigMap.TYPE, INFO).data();
+    var field = signatureField(token.id());
+    var signature = DetachedSignature.of(data.getOrZero("kubeconfig"), token.id(), token.secret());
+    if (!signature.equals(data.getOrZero(field))) {
+      client.patch(ConfigMap.TYPE, INFO, Patch.merge(ConfigMap.empty().setData(Map.of(field, signature))));
+    }
+  }
+
+  private void admit() {
+    bind("keelson:nodes-ask", "system:node-bootstrapper", GROUP);
+    bind("keelson:nodes-join", CSR_ROLES + "nodeclient", GROUP);
+    bind("keelson:nodes-renew", CSR_ROLES + "selfnodeclient", "system:nodes");
+    make(ClusterRole.TYPE, "", joiningRole());
+    bind("keelson:joining", "keelson:joining", GROUP);
+  }
+
+  /**
+   * To see whether a node's name is taken, the servers' addresses, and the cluster's settings. The routes for servers
+   * check the token.
+   */
+  private static ClusterRole joiningRole() {
+    return ClusterRole.empty().setMetadata(named("keelson:joining")).setRules(List.of(
+        Permissions.toGet("nodes"),
+        Permissions.toGet("endpoints", "kubernetes"),
+        Permissions.paths("get", DiscoveredCluster.SETTINGS_PATH),
+        Permissions.paths("post", JoinSession.CHALLENGE_PATH, JoinSession.CHECK_PATH, JoinSession.MEMBER_PATH)));
+  }
+
+  private void bind(String name, String clusterRole, String group) {
+    make(ClusterRoleBinding.TYPE, "", ClusterRoleBinding.empty().setMetadata(named(name))
+        .setRoleRef(Permissions.roleRef(ClusterRole.TYPE, clusterRole))
+        .setSubjects(List.of(Permissions.subject("Group", group))));
+  }
+
+  private static ObjectMeta named(String name) {
+    return ObjectMeta.empty().setName(name);
+  }
+
+  /** Unless it is there: then it may have been changed on purpose. */
+  private <T extends ApiObject> void make(ObjectType<T> type, String namespace, T object) {
+    if (client.find(type, new ObjectKey(namespace, object.name())).isEmpty()) {
+      client.createIfAbsent(type, namespace, object);
+    }
+  }
+}
