@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>dev.keelson</groupId>
+      <artifactId>keelson-protocols</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.keelson</groupId>
       <artifactId>keelson-cel</artifactId>
     </dependency>
     <dependency>
