@@ -1,93 +1,100 @@
 package dev.keelson.agent.fencing;
 
-import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.node.LeaseWriter;
 import dev.keelson.agent.node.NodeEvents;
+import dev.keelson.base.worker.Call;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.fencing.Fencing;
 import dev.keelson.orchestrator.fencing.FencingLease;
 import dev.keelson.orchestrator.fencing.LeaseHolder;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
-import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The fenced pods of a node: claims them under the node's lease, and passes their deadlines to the guard. */
-public final class FencedPods implements PodFence, LeaseWriter {
+/**
+ * Lets a fenced pod start only when the node has claimed it under its lease, and the guard covers it. Any thread: all
+ * changing state is in {@link GuardedPods}, which only the worker "fencing guard" touches, and in {@link LeaseHolder}.
+ */
+public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FencedPods.class);
+  /** Short enough to replace a dead guard before its watchdog resets the machine. */
+  private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  private final Path directory;
-  private final Guard guard;
   private final ApiClient client;
-  private final EventRecorder events;
-  private final Node node;
   private final LongSupplier bootNanos;
+  private final Workers workers;
   private final LeaseHolder holder = new LeaseHolder();
-
-  /** By uid. Changed under the lock, and read without it, so that no renewal waits for the guard. */
-  private final Map<String, FencedPod> pods = new ConcurrentHashMap<>();
-
-  /** The uids of the pods that may still get a cgroup. */
-  private final Set<String> wanted = ConcurrentHashMap.newKeySet();
-
-  private volatile boolean knowsAllPods;
-  private volatile Optional<String> guardProblem = Optional.empty();
-  private boolean guardRuns;
-  private boolean expired;
+  private final GuardedPods guarded;
+  private final Worker guardWorker;
 
   /** The directory must outlast the agent, but need not outlast a reboot. */
   public FencedPods(Path directory, Guard guard, ApiClient client, EventRecorder events, String nodeName,
-      LongSupplier bootNanos) {
-    this.directory = directory;
-    this.guard = guard;
+      LongSupplier bootNanos, Workers workers) {
     this.client = client;
-    this.events = events;
-    this.node = NodeEvents.reference(nodeName);
     this.bootNanos = bootNanos;
+    this.workers = workers;
+    this.guarded = new GuardedPods(directory, guard, holder, events, NodeEvents.reference(nodeName), bootNanos);
+    this.guardWorker = repeatWhileAnyPod("fencing guard", PERIOD, guarded::updateGuard);
   }
 
-  /** Continues with the pods of the previous agent. One that has left no directory did not support fencing. */
-  public synchronized void resume(boolean nodeHasPods) throws IOException {
-    FencedPod.readAll(directory).forEach(pod -> pods.put(pod.uid(), pod));
-    guardRuns = !pods.isEmpty();
-    updateGuard();
-    knowsAllPods = !nodeHasPods || Files.isDirectory(directory);
+  /** Continues with the pods of the previous agent. Call it first. */
+  public void resume(boolean nodeHasPods) throws IOException {
+    guardWorker.start();
+    onGuardWorker(() -> guarded.resume(nodeHasPods));
+  }
+
+  /**
+   * Renews the lease, claims the pods and updates the guard while the node has fenced pods, until the result is closed.
+   * Each has its own worker, because a slow webhook must not delay a renewal, nor a dead server the guard's restart.
+   */
+  public AutoCloseable keepLease(Runnable renewLease) {
+    var renewals = repeatWhileAnyPod("fencing lease", Fencing.RENEWAL_PERIOD, renewLease);
+    var claims = repeatWhileAnyPod("fencing claims", PERIOD, this::claimAll);
+    guardWorker.post(() -> guarded.onFirstPod(() -> List.of(renewals, claims, guardWorker).forEach(Worker::wake)));
+    renewals.start();
+    claims.start();
+    return () -> List.of(renewals, claims).forEach(Worker::cancel);
+  }
+
+  private Worker repeatWhileAnyPod(String name, Duration pause, Runnable step) {
+    return workers.named(name).retryAfter(pause).build(() -> {
+      if (guarded.status().pods().isEmpty()) {
+        return Next.idle();
+      }
+      step.run();
+      return Next.after(pause);
+    });
   }
 
   /** Covers those of the node's pods that an agent without fencing has started, which restarts them once. */
-  public synchronized void adopt(List<Pod> all, Function<Pod, Path> cgroups) throws IOException {
-    for (var pod : all) {
-      if (Fencing.isRequested(pod) && Files.exists(cgroups.apply(pod))) {
-        add(pod, cgroups.apply(pod));
-      }
-    }
-    Files.createDirectories(directory);
-    updateGuard();
-    knowsAllPods = true;
+  public void adopt(List<Pod> all, Function<Pod, Path> cgroups) throws IOException {
+    var running = all.stream().filter(Fencing::isRequested).map(pod -> fenced(pod, cgroups.apply(pod)))
+        .filter(pod -> Files.exists(pod.cgroup())).toList();
+    onGuardWorker(() -> guarded.adopt(running));
   }
 
   @Override
   public Lease write(Lease renewal, UnaryOperator<Lease> request) {
-    if (knowsAllPods && guard.isInstalled() && guardProblem.isEmpty()) {
+    if (guarded.status().enforced()) {
       FencingLease.promise(renewal);
     }
     long sent = bootNanos.getAsLong();
@@ -101,12 +108,11 @@ public final class FencedPods implements PodFence, LeaseWriter {
     if (!Fencing.isRequested(pod)) {
       return;
     }
-    wanted.add(pod.uid());
     try {
-      var refusal = claim(add(pod, cgroup));
+      var refusal = claim(onGuardWorker(() -> guarded.want(fenced(pod, cgroup))));
       // Read first, so that the guard gets this deadline or a later one.
-      long deadline = deadline(pod.uid());
-      var problem = updateGuard();
+      long deadline = holder.deadline(pod.uid()).orElse(0);
+      var problem = onGuardWorker(guarded::updateGuard);
       if (problem.isPresent()) {
         throw new IOException(problem.get());
       }
@@ -121,33 +127,33 @@ public final class FencedPods implements PodFence, LeaseWriter {
 
   @Override
   public void release(String uid) {
-    wanted.remove(uid);
+    guardWorker.post(() -> guarded.release(uid));
   }
 
-  private synchronized FencedPod add(Pod pod, Path cgroup) throws IOException {
-    var fenced = new FencedPod(pod.uid(), new ObjectKey(pod.namespace(), pod.name()), cgroup);
-    if (!fenced.equals(pods.get(pod.uid()))) {
-      fenced.write(directory);
-      pods.put(pod.uid(), fenced);
-      notifyAll();
-    }
-    return fenced;
+  /** The guard's process keeps running. */
+  @Override
+  public void close() {
+    guardWorker.cancel();
   }
 
-  /** Blocks while the node has no fenced pod. */
-  void awaitAny() throws InterruptedException {
-    if (pods.isEmpty()) {
-      synchronized (this) {
-        while (pods.isEmpty()) {
-          wait();
-        }
-      }
+  private static FencedPod fenced(Pod pod, Path cgroup) {
+    return new FencedPod(pod.uid(), ObjectKey.of(pod), cgroup);
+  }
+
+  private <T> T onGuardWorker(Call<T, IOException> call) throws IOException {
+    try {
+      return guardWorker.call(call);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", interrupted);
+    } catch (CancellationException closed) {
+      throw new IOException("the agent is exiting", closed);
     }
   }
 
   /** Sends requests only after a start of the agent, or a gap in the lease. */
-  void claimAll() {
-    pods.values().forEach(pod -> claim(pod)
+  private void claimAll() {
+    guarded.status().pods().forEach(pod -> claim(pod)
         .ifPresent(cause -> LOG.debug("Failed to claim fenced pod {}; will retry: {}", pod.key(), cause)));
   }
 
@@ -160,78 +166,5 @@ public final class FencedPods implements PodFence, LeaseWriter {
     } catch (Refusal | Unreachable failed) {
       return Optional.of(String.valueOf(failed.getMessage()));
     }
-  }
-
-  private long deadline(String uid) {
-    return holder.deadline(uid).orElse(0);
-  }
-
-  /** Returns why the guard has not confirmed the current deadlines, if it has not. */
-  synchronized Optional<String> updateGuard() {
-    pods.values().removeIf(this::forgetIfOver);
-    holder.retain(pods.keySet());
-    var deadlines = new HashMap<Path, Long>();
-    pods.values().forEach(pod -> deadlines.put(pod.cgroup(), deadline(pod.uid())));
-    try {
-      if (guard.cover(deadlines) && guardRuns) {
-        report(EventType.WARNING, "FencingGuardRestarted", "The fencing guard had exited, and was started again");
-      }
-      guardRuns = !pods.isEmpty();
-      guardProblem = Optional.empty();
-    } catch (IOException failed) {
-      guardFailed(String.valueOf(failed.getMessage()));
-    }
-    deadlines.values().stream().filter(deadline -> deadline > 0).findAny().ifPresent(this::reportExpiry);
-    return guardProblem;
-  }
-
-  private boolean forgetIfOver(FencedPod pod) {
-    if (wanted.contains(pod.uid()) || !Files.notExists(pod.cgroup())) {
-      return false;
-    }
-    try {
-      pod.delete(directory);
-    } catch (IOException failed) {
-      LOG.warn("Failed to delete the record of fenced pod {}: {}", pod.key(), failed.toString());
-    }
-    return true;
-  }
-
-  /** The servers may still rely on the last renewal, so the agent stands in for the guard. */
-  private void guardFailed(String cause) {
-    boolean first = guardProblem.isEmpty();
-    guardProblem = Optional.of(cause).filter(_ -> !pods.isEmpty());
-    if (Thread.currentThread().isInterrupted()) {
-      return; // The agent is exiting, and has cancelled its own request.
-    }
-    for (var pod : pods.values()) {
-      try {
-        if (deadline(pod.uid()) <= bootNanos.getAsLong()) {
-          PodCgroups.kill(pod.cgroup());
-        }
-      } catch (IOException failed) {
-        LOG.error("Failed to kill fenced pod {}; will retry: {}", pod.key(), failed.toString());
-      }
-    }
-    if (first) {
-      report(EventType.WARNING, "FencingGuardFailed", "Fenced pods cannot run on this node: " + cause);
-    }
-  }
-
-  private void reportExpiry(long deadline) {
-    boolean before = expired;
-    expired = deadline <= bootNanos.getAsLong();
-    if (expired && !before) {
-      report(EventType.WARNING, "FencingLeaseExpired",
-          "The node has killed its fenced pods, because it could not renew its lease for " + Fencing.LEASE.toSeconds()
-              + " s");
-    } else if (before && !expired) {
-      report(EventType.NORMAL, "FencingLeaseRenewed", "The node holds its lease again, and starts its fenced pods");
-    }
-  }
-
-  private void report(EventType type, String reason, String message) {
-    events.record(node, type, reason, message);
-    LOG.info("{}", message);
   }
 }

@@ -1,8 +1,9 @@
 /**
  * Runs the pods that request fencing only while the node holds its lease.
  *
- * <p>Enter at {@link dev.keelson.agent.fencing.FencedPods}, whose lock protects the pods and orders the requests to the
- * guard. The guard is a process of its own, from {@code src/main/c/guard.c}, which kills each pod at its deadline.
+ * <p>Enter at {@link dev.keelson.agent.fencing.FencedPods}. Its worker "fencing guard" owns the pods, and sends all
+ * requests to the guard. The guard is a process of its own, from {@code src/main/c/guard.c}, which kills each pod at
+ * its deadline.
  *
  * <p>Must not know: the container runtime, the life cycle of pods.
  */

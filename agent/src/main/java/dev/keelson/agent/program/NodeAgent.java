@@ -14,7 +14,6 @@ import dev.keelson.agent.device.Drivers;
 import dev.keelson.agent.device.plugin.DevicePlugins;
 import dev.keelson.agent.fencing.FencedHandover;
 import dev.keelson.agent.fencing.FencedPods;
-import dev.keelson.agent.fencing.FencingWorkers;
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.metrics.PodMetrics;
@@ -183,7 +182,7 @@ final class NodeAgent {
     var selfTest = new NodeSelfTest(settings, readiness, events);
     var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
-    var fenced = NodeFencing.open(settings.name(), life.flags(), podGroups, client, events);
+    var fenced = parts.add(NodeFencing.open(settings.name(), life.flags(), podGroups, client, events));
     var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins(), fenced);
     vitals.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
@@ -278,7 +277,7 @@ final class NodeAgent {
         new StoredRegistration(settings.data(), new RemovedNodes(client), new MachineRouting(List.of())::has,
             fault::completeExceptionally),
         fenced, ForwardClock.SYSTEM, random));
-    parts.add(FencingWorkers.start(fenced, heartbeats::renewNow));
+    parts.add(fenced.keepLease(heartbeats::renewNow));
     return heartbeats;
   }
 

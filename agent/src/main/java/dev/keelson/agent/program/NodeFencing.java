@@ -5,6 +5,7 @@ import dev.keelson.agent.fencing.FencedPods;
 import dev.keelson.agent.fencing.GuardProcess;
 import dev.keelson.agent.fencing.WatchdogDevice;
 import dev.keelson.agent.linux.BootClock;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class NodeFencing {
       throws IOException {
     var program = Path.of(System.getProperty("keelson.home", ""), "lib/native/keelson-guard").toAbsolutePath();
     var guard = new GuardProcess(program, DIRECTORY, WatchdogDevice.choose(flags.watchdog(), Path.of("/")));
-    var pods = new FencedPods(DIRECTORY, guard, client, events, node, BootClock::nanos);
+    var pods = new FencedPods(DIRECTORY, guard, client, events, node, BootClock::nanos, Workers.SYSTEM);
     pods.resume(!cgroups.podUids().isEmpty());
     return pods;
   }

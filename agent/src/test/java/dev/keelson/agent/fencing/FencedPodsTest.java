@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.sample.UnsupportedApi;
+import dev.keelson.base.worker.SteppedWorkers;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.fencing.Fencing;
@@ -21,6 +22,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,8 @@ final class FencedPodsTest {
   private final Pod pod = Pod.empty();
   private final List<String> events = new ArrayList<>();
   private Map<Path, Long> covered = Map.of();
+  private SteppedWorkers workers = new SteppedWorkers();
+  private int renewals;
   private long now = 1;
   private boolean guardWorks = true;
   private boolean podExists = true;
@@ -79,9 +83,11 @@ final class FencedPodsTest {
   }
 
   private FencedPods startAgent() throws IOException {
+    workers = new SteppedWorkers(); // Those of an earlier agent stop.
     var pods = new FencedPods(directory.resolve("run"), new Surroundings(), new Surroundings(),
-        (_, _, reason, _) -> events.add(reason), "n1", () -> now);
+        (_, _, reason, _) -> events.add(reason), "n1", () -> now, workers);
     pods.resume(Files.exists(cgroup()));
+    var _ = pods.keepLease(() -> renewals++);
     return pods;
   }
 
@@ -93,7 +99,7 @@ final class FencedPodsTest {
     return pods;
   }
 
-  /** One round of all workers, in which the renewal takes 10 ns. Returns whether it promised fencing. */
+  /** Renews the lease in 10 ns, and lets the workers react. Returns whether the renewal promised fencing. */
   private boolean renew(FencedPods pods) {
     var lease = Lease.empty();
     lease.editSpec().setRenewTime(Instant.EPOCH.plusSeconds(1));
@@ -101,8 +107,7 @@ final class FencedPodsTest {
       now += 10;
       return sent;
     });
-    pods.claimAll();
-    pods.updateGuard();
+    workers.advance(Duration.ofSeconds(2));
     return FencingLease.isEnforced(stored);
   }
 
@@ -157,6 +162,21 @@ final class FencedPodsTest {
   }
 
   @Test
+  void the_workers_run_only_while_the_node_has_a_fenced_pod() throws Exception {
+    var pods = startAgent();
+    renew(pods);
+    assertTrue(workers.isIdle());
+
+    pods.require(pod, cgroup());
+    workers.advance(Fencing.RENEWAL_PERIOD.multipliedBy(2));
+    assertEquals(3, renewals);
+
+    pods.release("u");
+    workers.advance(Fencing.RENEWAL_PERIOD);
+    assertTrue(workers.isIdle());
+  }
+
+  @Test
   void nothing_is_promised_until_the_pods_of_an_older_agent_are_covered() throws Exception {
     Files.createDirectory(cgroup());
     var pods = startAgent();
@@ -177,7 +197,7 @@ final class FencedPodsTest {
     try (var _ = process.getOutputStream()) {
       Files.writeString(cgroup().resolve("cgroup.procs"), process.pid() + "\n");
       now = 1 + LEASE;
-      pods.updateGuard();
+      workers.advance(Duration.ofSeconds(1));
     }
     assertEquals(128 + 9, process.waitFor());
     assertEquals(List.of("FencingGuardFailed", "FencingLeaseExpired"), events);
