@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.api.etcd.PeerRequests;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
@@ -165,7 +166,7 @@ final class UpgradeRoutesTest {
     var peers = new PeerRequests(((Settings.Request.Start) Settings.read(List.of(), Map.of(), _ -> Map.of()))
         .settings());
     var survey = new Survey(new RestClient(withAgent), peers, "", SystemTime.CLOCK);
-    try (var _ = stored.follow(new UpgradeDriver(stored, survey, () -> true, events)::run)) {
+    try (var _ = UpgradeDriver.start(stored, survey, () -> true, events, Workers.SYSTEM)) {
       admin.post(UpgradeRoutes.PATH, request("a", false));
       var patience = new Patience();
       while (stored.read().orElseThrow().continues() || !new FileCatalog(admin).read().isEmpty()) {

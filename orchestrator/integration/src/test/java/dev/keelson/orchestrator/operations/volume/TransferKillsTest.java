@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Next;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
@@ -120,10 +121,10 @@ final class TransferKillsTest {
       for (int step = 0; step < 40; step++) {
         try {
           var next = driver.step();
-          if (next == TransferSteps.Next.NEVER) {
+          if (next instanceof Next.Done) {
             return;
           }
-          if (next == TransferSteps.Next.AFTER_BACKOFF) {
+          if (next instanceof Next.Retry) {
             revive(); // after the commit, the driver waits for the target
           }
         } catch (Killed _) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Next;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -174,7 +175,7 @@ final class TransfersTest {
     for (int step = 0; step < 4; step++) {
       nodes.driver("data").step();
     }
-    assertEquals(TransferSteps.Next.AFTER_BACKOFF, nodes.driver("data").step());
+    assertEquals(Next.retry(), nodes.driver("data").step());
     var transfer = nodes.state("data").transfer();
     assertTrue(transfer.status() instanceof Transfer.Retrying(var cause) && cause.contains("example.com/forever"));
     assertEquals("", nodes.agent("a", "data").held);

@@ -3,6 +3,8 @@ package dev.keelson.orchestrator.operations.shared;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.Stored;
@@ -16,8 +18,10 @@ import org.slf4j.LoggerFactory;
 
 /** One record in the store. Blocks, and throws the store's refusals. Any thread. */
 public final class StoredRecord<T> {
+  /** The delays after failed reactions. */
+  public static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
+
   private static final Logger LOG = LoggerFactory.getLogger(StoredRecord.class);
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
   private static final Duration WAIT = Duration.ofHours(1);
 
   private final ObjectStore store;
@@ -59,34 +63,23 @@ public final class StoredRecord<T> {
   }
 
   /**
-   * Runs {@code reaction} in the background: now, after each change of the record, and again after a failure. Closing
+   * Runs {@code reaction} on a worker: now, after each change of the record, and again after a failure. Closing
    * the result stops that.
    *
    * @param what for the log, as in "Failed to ..."
    */
   public AutoCloseable follow(String what, Reaction reaction) {
-    return Thread.ofVirtual().name("follow " + key).start(() -> {
-      try {
-        for (int failures = 0; ; Thread.sleep(BACKOFF.after(failures))) {
-          failures = reactAndWait(what, reaction) ? 0 : failures + 1;
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    })::interrupt;
+    return Workers.SYSTEM.named("follow " + key).backoff(BACKOFF)
+        .onFailure(failed -> LOG.warn("Failed to {}; will retry: {}", what, Causes.of(failed)))
+        .start(() -> reactAndAwaitChange(reaction))::cancel;
   }
 
-  private boolean reactAndWait(String what, Reaction reaction) throws InterruptedException {
+  private Next reactAndAwaitChange(Reaction reaction) throws IOException, InterruptedException {
     try (var watch = store.watch(key, store.currentRevision() + 1)) {
       reaction.run();
       while (watch.next(WAIT).filter(change -> !(change instanceof StoreChange.Progress)).isEmpty()) { }
-      return true;
-    } catch (IOException | RuntimeException failed) {
-      if (!Thread.currentThread().isInterrupted()) {
-        LOG.warn("Failed to {}; will retry: {}", what, Causes.of(failed));
-      }
-      return false;
     }
+    return Next.after(BACKOFF.first());
   }
 
   private boolean write(Optional<Stored> old, byte[] value) {

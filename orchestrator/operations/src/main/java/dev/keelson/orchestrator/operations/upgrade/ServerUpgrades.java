@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.base.Causes;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.files.FileClient;
 import dev.keelson.orchestrator.client.files.SharedFile;
@@ -56,7 +57,7 @@ public final class ServerUpgrades {
       var members = survey.members();
       return new UpgradePlanner(members, survey.all(members), stored.read()).plan(request);
     }, server.access(), events).addTo(server.routes());
-    closing.add(stored.follow(new UpgradeDriver(stored, survey, member.members()::leads, events)::run));
+    closing.add(UpgradeDriver.start(stored, survey, member.members()::leads, events, Workers.SYSTEM));
   }
 
   public void startOnWitness(Closer closing) {

@@ -1,17 +1,30 @@
 package dev.keelson.orchestrator.operations.upgrade;
 
-import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.Causes;
+import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.files.FileCatalog;
 import dev.keelson.orchestrator.client.files.SharedFile;
+import dev.keelson.orchestrator.operations.shared.StoredRecord;
 import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
+import dev.keelson.serving.lifecycle.Closer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Advances the stored plan while this server leads the store. One thread, which sleeps while no plan continues. */
+/**
+ * Advances the stored plan while this server leads the store. The worker "upgrade" owns all fields, and is idle while
+ * no plan continues.
+ */
 final class UpgradeDriver {
+  private static final Logger LOG = LoggerFactory.getLogger(UpgradeDriver.class);
   private static final Duration WHILE_RUNNING = Duration.ofSeconds(2);
   private static final Duration WHILE_WAITING = Duration.ofSeconds(10);
   private static final String FILE_PREFIX = "package/";
@@ -20,38 +33,63 @@ final class UpgradeDriver {
   private final Survey survey;
   private final BooleanSupplier leads;
   private final UpgradeEvents events;
+  private final Time clock;
+  private final Worker worker;
 
-  UpgradeDriver(StoredUpgrade stored, Survey survey, BooleanSupplier leads, UpgradeEvents events) {
+  private boolean idle;
+  /** The plan of the last step, if this server drove it. */
+  private Optional<Upgrade> driven = Optional.empty();
+  /** This is not in the plan, because the time in which no server could drive it must not count against a machine. */
+  private long unchangedSince;
+
+  private UpgradeDriver(StoredUpgrade stored, Survey survey, BooleanSupplier leads, UpgradeEvents events,
+      Workers workers) {
     this.stored = stored;
     this.survey = survey;
     this.leads = leads;
     this.events = events;
+    this.clock = workers.clock();
+    this.worker = workers.named("upgrade").backoff(StoredRecord.BACKOFF).onFailure(this::failed).build(this::step);
   }
 
-  /** Returns when the plan has ended. */
-  void run() {
-    var plan = stored.read();
-    // Not in the plan: the time in which no server could drive it does not count against a machine.
-    long since = SystemTime.CLOCK.monotonicNanos();
-    try {
-      while (plan.isPresent() && plan.get().continues() && !Thread.currentThread().isInterrupted()) {
-        boolean drives = leads.getAsBoolean();
-        if (drives) {
-          advance(plan.get(), Duration.ofNanos(SystemTime.CLOCK.monotonicNanos() - since));
-        }
-        Thread.sleep(plan.get().phase() == Phase.RUNNING ? WHILE_RUNNING : WHILE_WAITING);
-        var next = stored.read();
-        if (!drives || !next.equals(plan)) {
-          since = SystemTime.CLOCK.monotonicNanos();
-        }
-        plan = next;
-      }
-      if (plan.isPresent()) {
-        syncCatalog();
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  static AutoCloseable start(StoredUpgrade stored, Survey survey, BooleanSupplier leads, UpgradeEvents events,
+      Workers workers) {
+    var driver = new UpgradeDriver(stored, survey, leads, events, workers);
+    var parts = new Closer();
+    parts.add(driver.worker::cancel);
+    parts.add(stored.follow(() -> driver.worker.post(driver::planChanged)));
+    driver.worker.start();
+    return parts;
+  }
+
+  /** A plan that continues is read at each step anyway, and its own changes must not shorten the pauses. */
+  private void planChanged() {
+    if (idle) {
+      worker.wake();
     }
+  }
+
+  private Next step() {
+    idle = false;
+    var plan = stored.read();
+    if (plan.isEmpty() || !plan.get().continues()) {
+      plan.ifPresent(_ -> syncCatalog());
+      idle = true;
+      return Next.idle();
+    }
+    if (!plan.equals(driven)) {
+      unchangedSince = clock.monotonicNanos();
+    }
+    driven = plan.filter(_ -> leads.getAsBoolean());
+    if (driven.isPresent()) {
+      advance(plan.get(), Duration.ofNanos(clock.monotonicNanos() - unchangedSince));
+    }
+    return Next.after(plan.get().phase() == Phase.RUNNING ? WHILE_RUNNING : WHILE_WAITING);
+  }
+
+  private void failed(Exception cause) {
+    driven = Optional.empty();
+    LOG.warn("Failed to continue the upgrade; will retry: {}", Causes.of(cause));
   }
 
   private void advance(Upgrade plan, Duration unchanged) {

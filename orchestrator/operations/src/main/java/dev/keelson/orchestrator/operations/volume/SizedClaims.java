@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventSource;
@@ -19,16 +21,19 @@ import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** While this server leads, creates the class {@code local-sized} and expands the claims whose size is enforced. */
+/**
+ * While this server leads, creates the class {@code local-sized} and expands the claims whose size is enforced. The
+ * worker "sized claims" begins and ends each term, in which four other workers share a queue of claims.
+ */
 public final class SizedClaims {
   private static final Logger LOG = LoggerFactory.getLogger(SizedClaims.class);
   private static final ObjectKey CLASS = ObjectKey.of("local-sized");
@@ -39,50 +44,43 @@ public final class SizedClaims {
 
   private final RestClient client;
   private final SecureRandom random = new SecureRandom();
-  private final WorkQueue<ObjectKey> due = new WorkQueue<>(SystemTime.CLOCK, RETRIES);
+  /** Holds the informers and workers of the current term as leader. */
+  private final Closer term = new Closer();
+  private boolean inTerm;
 
   private SizedClaims(RestClient client) {
     this.client = client;
   }
 
   public static AutoCloseable start(RestClient client, BooleanSupplier leads) {
-    var thread = Thread.ofVirtual().name("sized-claims").start(() -> {
-      try {
-        while (true) {
-          if (leads.getAsBoolean()) {
-            new SizedClaims(client).runWhile(leads);
-          }
-          Thread.sleep(LEADER_CHECK);
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    });
-    return thread::interrupt;
+    var claims = new SizedClaims(client);
+    return Workers.SYSTEM.named("sized claims").onlyWhile(leads, LEADER_CHECK).cleanUp(claims::endTerm)
+        .repeat(LEADER_CHECK, claims::beginTerm)::cancel;
   }
 
-  private void runWhile(BooleanSupplier leads) throws InterruptedException {
-    var workers = new ArrayList<Thread>();
-    try (due;
-        var writer = EventWriter.start(client, SystemTime.CLOCK);
-        var local = TypedInformer.start(client, StorageClass.TYPE, Selection.ofFields("metadata.name=local"), random);
-        var claims = TypedInformer.start(client, PersistentVolumeClaim.TYPE, Selection.ALL, random)) {
-      // The first agent creates the class "local". A cluster without agents gets neither class.
-      var _ = local.listen((_, after) -> after
-          .filter(found -> found.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER))
-          .ifPresent(_ -> due.add(CLASS)));
-      var _ = claims.listen((_, after) -> after.filter(Expansion::isWanted).map(ObjectKey::of).ifPresent(due::add));
-      var expansion =
-          new Expansion(client, this::grow, writer.recorder(new EventSource(VolumeAnnotations.LOCAL_PROVISIONER, "")));
-      for (int i = 0; i < WORKERS; i++) {
-        workers.add(Thread.ofVirtual().name("sized-claims").start(() -> work(expansion)));
-      }
-      while (leads.getAsBoolean()) {
-        Thread.sleep(LEADER_CHECK);
-      }
-    } finally {
-      workers.forEach(Thread::interrupt);
+  private void beginTerm() {
+    if (inTerm) {
+      return;
     }
+    inTerm = true;
+    var due = term.add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
+    var writer = term.add(EventWriter.start(client, SystemTime.CLOCK));
+    // The first agent creates the class "local". A cluster without agents gets neither class.
+    var _ = term.add(TypedInformer.start(client, StorageClass.TYPE, Selection.ofFields("metadata.name=local"), random))
+        .listen((_, after) -> after.filter(found -> found.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER))
+            .ifPresent(_ -> due.add(CLASS)));
+    var _ = term.add(TypedInformer.start(client, PersistentVolumeClaim.TYPE, Selection.ALL, random))
+        .listen((_, after) -> after.filter(Expansion::isWanted).map(ObjectKey::of).ifPresent(due::add));
+    var expansion =
+        new Expansion(client, this::grow, writer.recorder(new EventSource(VolumeAnnotations.LOCAL_PROVISIONER, "")));
+    for (int i = 0; i < WORKERS; i++) {
+      term.add(Workers.SYSTEM.named("claim expansion").start(() -> handleNext(due, expansion))::cancel);
+    }
+  }
+
+  private void endTerm() {
+    inTerm = false;
+    term.close();
   }
 
   /** Each attempt has its own id, because an agent remembers the result of a job. */
@@ -91,17 +89,11 @@ public final class SizedClaims {
         List.of(new Item(volume, bytes, true, "", "", List.of())), Repository.NONE, Peer.NONE), _ -> { });
   }
 
-  private void work(Expansion expansion) {
-    try {
-      for (var key = due.take(); key.isPresent(); key = due.take()) {
-        handle(key.get(), expansion);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next handleNext(WorkQueue<ObjectKey> due, Expansion expansion) throws InterruptedException {
+    var key = due.take().orElse(null);
+    if (key == null) {
+      return Next.done();
     }
-  }
-
-  private void handle(ObjectKey key, Expansion expansion) throws InterruptedException {
     try {
       if (!key.equals(CLASS)) {
         expansion.run(key);
@@ -116,6 +108,7 @@ public final class SizedClaims {
     } finally {
       due.done(key);
     }
+    return Next.now();
   }
 
   static StorageClass storageClass() {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Next;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.status.Refusal;
@@ -15,13 +16,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the state of one move or restore, and does what its {@link TransferPlan} decides. One thread. */
+/** Reads the state of one move or restore, and does what its {@link TransferPlan} decides. Its worker runs it. */
 final class TransferSteps {
+  /** How long a step waits for an agent or a pod. */
+  static final Duration PAUSE = Duration.ofMillis(250);
+
   private static final Logger LOG = LoggerFactory.getLogger(TransferSteps.class);
   private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(5);
-
-  /** When the next step is due. */
-  enum Next { NOW, SOON, AFTER_BACKOFF, NEVER }
 
   private final RestClient client;
   private final String volume;
@@ -47,7 +48,7 @@ final class TransferSteps {
     var state = TransferState.read(client, volume).orElse(null);
     if (state == null || !state.transfer().id().equals(secret.id()) || state.transfer().isFinished()) {
       secret.delete();
-      return Next.NEVER;
+      return Next.done();
     }
     var transfer = state.transfer();
     var plan = new TransferPlan(state.group(), agents.isUp(transfer.source()),
@@ -117,11 +118,12 @@ final class TransferSteps {
       case TransferPlan.Retry(var next, var cause) -> {
         LOG.warn("Failed to continue the transfer of volume {}; will retry: {}", volume, cause);
         state.store(next);
-        return Next.AFTER_BACKOFF;
+        return Next.retry();
       }
       case TransferPlan.Finish(var last) -> finish(state, last);
     }
-    return decision instanceof TransferPlan.Wait || decision instanceof TransferPlan.Hold ? Next.SOON : Next.NOW;
+    boolean waits = decision instanceof TransferPlan.Wait || decision instanceof TransferPlan.Hold;
+    return waits ? Next.after(PAUSE) : Next.now();
   }
 
   private void report(TransferState state, String progress) {
