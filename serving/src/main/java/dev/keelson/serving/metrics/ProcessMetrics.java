@@ -1,13 +1,17 @@
 package dev.keelson.serving.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.keelson.base.worker.WorkerMetrics;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
-/** Metrics of this process from the kernel and the JVM. On systems other than Linux, they have no samples. */
+/** Metrics of this process from the kernel, the JVM and its workers. The kernel's have samples only on Linux. */
 public final class ProcessMetrics {
   private static final double NANOS = 1e9;
   private static final double MILLIS = 1e3;
@@ -42,7 +46,22 @@ public final class ProcessMetrics {
         Family.gauge("os_fd_used", "The number of used file descriptors.", system::getOpenFileDescriptorCount),
         Family.gauge("os_fd_limit", "The file descriptor limit.", system::getMaxFileDescriptorCount),
         fromStatus("process_resident_memory_bytes", "Resident memory size in bytes.", "VmRSS:"),
-        fromStatus("process_virtual_memory_bytes", "Virtual memory size in bytes.", "VmSize:"));
+        fromStatus("process_virtual_memory_bytes", "Virtual memory size in bytes.", "VmSize:"),
+        perWorker("keelson_workers", Family.Kind.GAUGE, "Number of running background workers, by name.",
+            WorkerMetrics::workers),
+        perWorker("keelson_worker_runs_total", Family.Kind.COUNTER,
+            "Number of tasks, messages and timers that background workers have run.", WorkerMetrics::runs),
+        perWorker("keelson_worker_failures_total", Family.Kind.COUNTER,
+            "Number of runs of background workers that ended with an exception.", WorkerMetrics::failures),
+        perWorker("keelson_worker_run_seconds_total", Family.Kind.COUNTER,
+            "Duration of the runs of background workers, including the time that they blocked.",
+            WorkerMetrics::runSeconds));
+  }
+
+  private static Family perWorker(String name, Family.Kind kind, String help, ToDoubleFunction<WorkerMetrics> value) {
+    return new Family(name, kind, help, () -> new TreeMap<>(WorkerMetrics.byName()).entrySet().stream()
+        .map(worker -> Sample.of(Map.of("name", worker.getKey()), value.applyAsDouble(worker.getValue())))
+        .toList());
   }
 
   /** A line of /proc/self/status such as {@code VmRSS:    123 kB}. */
