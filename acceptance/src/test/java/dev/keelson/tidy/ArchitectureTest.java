@@ -9,10 +9,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -26,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -278,6 +281,23 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule only_system_time_reads_the_clock = noClasses()
       .that().doNotBelongToAnyOf(SystemTime.class).should().accessTargetWhere(readsClockOrDice());
+
+  @ArchTest
+  static void only_listed_classes_start_their_own_threads_or_sleep(JavaClasses product) {
+    var exempt = OwnThreads.exempt();
+    noClasses().that().resideOutsideOfPackage("dev.keelson.base.worker")
+        .and(describe("are not in " + OwnThreads.LIST, type -> !exempt.contains(OwnThreads.fileOf(type))))
+        .should().accessTargetWhere(OwnThreads.threadOrSleep()).check(product);
+  }
+
+  @ArchTest
+  static void every_listed_class_still_has_its_own_thread_or_sleep(JavaClasses product) {
+    var found = product.stream()
+        .filter(type -> type.getAccessesFromSelf().stream().anyMatch(OwnThreads.threadOrSleep()))
+        .map(OwnThreads::fileOf).toList();
+    assertEquals(List.of(), OwnThreads.exempt().stream().filter(name -> !found.contains(name)).toList(),
+        "remove these from " + OwnThreads.LIST);
+  }
 
   @ArchTest
   static final ArchRule the_agent_is_wired_with_a_clock_that_never_goes_back = noClasses()
