@@ -3,6 +3,9 @@ package dev.keelson.agent.csi;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.agent.plugin.PluginHandler;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -22,7 +25,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The registered CSI drivers of a node. Any thread. */
+/** The registered CSI drivers of a node. Any thread. Each has a worker "CSI driver" that updates its attach limit. */
 public final class CsiDrivers implements PluginHandler, AutoCloseable {
   /** The type with which drivers register. */
   public static final String PLUGIN_TYPE = "CSIPlugin";
@@ -48,12 +51,23 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
 
   private final class Instance {
     final Plugin plugin;
-    final Thread follower = Thread.ofVirtual().name("CSI driver").unstarted(() -> followLimit(this));
+    final Worker follower = Workers.SYSTEM.named("CSI driver").build(this::followLimit);
     volatile DriverInfo info;
+    /** Only the follower uses this. */
+    private Optional<Duration> period = Optional.empty();
 
     Instance(Plugin plugin, DriverInfo info) {
       this.plugin = plugin;
       this.info = info;
+    }
+
+    /** Queries the driver's attach limit as often as its CSIDriver asks for. */
+    private Next followLimit() {
+      if (period.isPresent()) {
+        updateLimit(plugin.name());
+      }
+      period = updatePeriod(plugin.name());
+      return Next.after(period.orElse(SETTINGS_PERIOD));
     }
   }
 
@@ -114,7 +128,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   public void deregister(Plugin plugin) {
     instances.stream().filter(instance -> instance.plugin == plugin).findFirst().ifPresent(instance -> {
       instances.remove(instance);
-      instance.follower.interrupt();
+      instance.follower.cancel();
     });
     reporter.removed();
   }
@@ -122,21 +136,6 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   private DriverInfo query(Plugin plugin) throws CsiFailure {
     try (var driver = new DriverClient(plugin, false, durations, clock)) {
       return DriverInfo.query(plugin.name(), driver);
-    }
-  }
-
-  /** Queries the driver's attach limit as often as its CSIDriver asks for. */
-  private void followLimit(Instance instance) {
-    try {
-      while (true) {
-        var period = updatePeriod(instance.plugin.name());
-        Thread.sleep(period.orElse(SETTINGS_PERIOD));
-        if (period.isPresent()) {
-          updateLimit(instance.plugin.name());
-        }
-      }
-    } catch (InterruptedException deregistered) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -200,6 +199,6 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   @Override
   public void close() {
     reporter.close();
-    instances.forEach(instance -> instance.follower.interrupt());
+    instances.forEach(instance -> instance.follower.cancel());
   }
 }

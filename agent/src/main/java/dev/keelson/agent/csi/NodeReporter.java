@@ -1,7 +1,9 @@
 package dev.keelson.agent.csi;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
@@ -19,7 +21,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps what the API says about this node's drivers and volumes up to date, and retries what fails. Any thread. */
+/**
+ * Keeps what the API says about this node's drivers and volumes up to date. Any thread. The worker "CSI node reporter"
+ * sends the writes that no caller waits for, and retries those that fail.
+ */
 final class NodeReporter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeReporter.class);
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(15));
@@ -39,7 +44,7 @@ final class NodeReporter implements AutoCloseable {
   private final Instant graceEnd;
   private final WorkQueue<Subject> due;
   private final VolumesInUse inUse;
-  private final Thread worker = Worker.thread("CSI node reporter", this::work);
+  private final Worker worker = Workers.SYSTEM.named("CSI node reporter").build(this::reportNext);
 
   /** The drivers that have registered with this agent. Guarded by this. */
   private final Set<String> seen = new HashSet<>();
@@ -101,14 +106,10 @@ final class NodeReporter implements AutoCloseable {
     return refusals;
   }
 
-  private void work() {
-    try {
-      for (var subject = due.take(); subject.isPresent(); subject = due.take()) {
-        report(subject.get());
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  private Next reportNext() throws InterruptedException {
+    var subject = due.take();
+    subject.ifPresent(this::report);
+    return subject.isPresent() ? Next.now() : Next.done();
   }
 
   private void report(Subject subject) {
@@ -133,6 +134,6 @@ final class NodeReporter implements AutoCloseable {
   @Override
   public void close() {
     due.close();
-    worker.interrupt();
+    worker.cancel();
   }
 }

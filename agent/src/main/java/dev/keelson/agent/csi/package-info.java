@@ -3,7 +3,7 @@
  * them.
  *
  * <p>Enter at {@link dev.keelson.agent.csi.CsiDrivers}. Its state is in memory, because drivers register again with a
- * new agent. One background thread keeps the API up to date.
+ * new agent. One worker keeps the API up to date.
  *
  * <p>Must not know: pods, and when a volume is mounted.
  */

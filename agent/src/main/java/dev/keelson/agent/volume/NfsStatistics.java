@@ -4,6 +4,7 @@ import dev.keelson.agent.csi.mount.StatisticsCache;
 import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.csi.mount.VolumeStats.Amounts;
 import dev.keelson.agent.linux.Linux;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class NfsStatistics {
     this.linux = linux;
     this.clock = clock;
     // A system call that blocks would keep the carrier of a virtual thread.
-    this.cache = new StatisticsCache<>(clock, Thread.ofPlatform().name("NFS statistics").daemon().factory());
+    this.cache = new StatisticsCache<>(clock, query -> Threads.startPlatform("NFS statistics", query));
   }
 
   /** Waits a second at most. */

@@ -5,6 +5,7 @@ import dev.keelson.agent.csi.proto.NodeGetVolumeStatsRequest;
 import dev.keelson.agent.csi.proto.NodeGrpc;
 import dev.keelson.agent.csi.proto.NodeServiceCapability.RPC;
 import dev.keelson.agent.csi.proto.VolumeUsage;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ final class Statistics {
 
   Statistics(Services services) {
     this.services = services;
-    this.cache = new StatisticsCache<>(services.clock(), Thread.ofVirtual().name("volume statistics").factory());
+    this.cache = new StatisticsCache<>(services.clock(), query -> Threads.start("volume statistics", query));
   }
 
   /** The latest results for these volumes; all others are forgotten. */

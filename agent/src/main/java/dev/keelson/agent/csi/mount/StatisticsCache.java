@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -25,15 +25,15 @@ public final class StatisticsCache<K> {
   private static final Duration WAIT = Duration.ofSeconds(1);
 
   private final InstantSource clock;
-  private final ThreadFactory threads;
+  private final Function<Runnable, Thread> startThread;
   private final Map<K, VolumeStats> results = new ConcurrentHashMap<>();
 
   /** {@link Instant#MAX} while a query runs. */
   private final Map<K, Instant> due = new ConcurrentHashMap<>();
 
-  public StatisticsCache(InstantSource clock, ThreadFactory threads) {
+  public StatisticsCache(InstantSource clock, Function<Runnable, Thread> startThread) {
     this.clock = clock;
-    this.threads = threads;
+    this.startThread = startThread;
   }
 
   /** The latest results of these queries; all others are forgotten. */
@@ -55,9 +55,7 @@ public final class StatisticsCache<K> {
     var now = clock.instant();
     var stale = queries.entrySet().stream().filter(each -> !due.getOrDefault(each.getKey(), now).isAfter(now)).toList();
     stale.forEach(each -> due.put(each.getKey(), Instant.MAX));
-    var started = stale.stream().map(each -> threads.newThread(() -> run(each.getKey(), each.getValue()))).toList();
-    started.forEach(Thread::start);
-    return started;
+    return stale.stream().map(each -> startThread.apply(() -> run(each.getKey(), each.getValue()))).toList();
   }
 
   private void run(K volume, Supplier<Optional<VolumeStats>> query) {

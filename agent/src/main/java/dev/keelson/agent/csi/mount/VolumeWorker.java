@@ -2,6 +2,9 @@ package dev.keelson.agent.csi.mount;
 
 import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.event.EventType;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the operations on one volume, one at a time, and retries them. Its thread exists only while something is due.
- * It is a platform thread, because a dead mount would block the carrier of a virtual one.
+ * Runs the operations on one volume, one at a time, and retries them. They run on a worker "CSI volume", which exists
+ * only while one is scheduled. It has a platform thread, because a dead mount would block the carrier of a virtual one.
  */
 final class VolumeWorker {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeWorker.class);
@@ -31,12 +34,12 @@ final class VolumeWorker {
   final List<Use> uses = new ArrayList<>();
 
   private final Services services;
-  /** Guards all fields but {@link #mounter}, and is notified of each change. */
+  /** Guards all fields but {@link #mounter}, which the worker owns. It is notified of each change. */
   private final Object lock;
   private final Consumer<Use> unpublished;
   private final Runnable unstaged;
   private final Schedule unstaging = new Schedule();
-  private Optional<Thread> thread = Optional.empty();
+  private Optional<Worker> worker = Optional.empty();
   private boolean closed;
 
   private interface Operation {
@@ -55,8 +58,10 @@ final class VolumeWorker {
 
   /** The caller holds the lock, and has changed a schedule. */
   void wake() {
-    if (thread.isEmpty() && !closed) {
-      thread = Optional.of(Thread.ofPlatform().name("CSI volume").daemon().start(this::run));
+    if (worker.isPresent()) {
+      worker.get().wake();
+    } else if (!closed) {
+      worker = Optional.of(Workers.SYSTEM.named("CSI volume").onPlatformThread().start(this::runNext));
     }
     lock.notifyAll();
   }
@@ -71,37 +76,27 @@ final class VolumeWorker {
   /** The caller holds the lock. */
   void close() {
     closed = true;
-    thread.ifPresent(Thread::interrupt);
+    worker.ifPresent(Worker::cancel);
   }
 
-  private void run() {
-    try {
-      for (var next = take(); next.isPresent(); next = take()) {
-        next.get().run();
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private Optional<Runnable> take() throws InterruptedException {
+  private Next runNext() {
+    Runnable operation;
     synchronized (lock) {
-      while (!closed) {
-        var first = uses.stream().min(Comparator.comparing(use -> use.schedule.due()));
-        var schedule = first.map(use -> use.schedule).orElse(unstaging);
-        if (schedule.due().equals(Instant.MAX)) {
-          break;
-        }
-        var now = services.clock().instant();
-        if (!schedule.due().isAfter(now)) {
-          schedule.began();
-          return Optional.of(first.map(this::task).orElse(this::unstage));
-        }
-        lock.wait(Duration.between(now, schedule.due()).toMillis() + 1);
+      var first = uses.stream().min(Comparator.comparing(use -> use.schedule.due()));
+      var schedule = first.map(use -> use.schedule).orElse(unstaging);
+      if (closed || schedule.due().equals(Instant.MAX)) {
+        worker = Optional.empty();
+        return Next.done();
       }
-      thread = Optional.empty();
-      return Optional.empty();
+      var now = services.clock().instant();
+      if (schedule.due().isAfter(now)) {
+        return Next.after(Duration.between(now, schedule.due()).plusMillis(1));
+      }
+      schedule.began();
+      operation = first.map(this::task).orElse(this::unstage);
     }
+    operation.run();
+    return Next.now();
   }
 
   private Runnable task(Use use) {
