@@ -1,8 +1,11 @@
 package dev.keelson.agent.device;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.volume.KeyedLocks;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Task;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.pod.PodClaims;
 import dev.keelson.orchestrator.types.core.v1.Container;
@@ -22,7 +25,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Prepares a claim before the first of its pods on this node starts, and unprepares it after the last. Blocks. */
+/**
+ * Prepares a claim before the first of its pods on this node starts, and unprepares it after the last. Any thread;
+ * blocks. Each deleted pod that still has claims gets a worker "unprepare".
+ */
 public final class Devices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Devices.class);
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
@@ -37,7 +43,7 @@ public final class Devices implements AutoCloseable {
   private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
   private final Set<String> formerPods;
   /** By uid, the pods that no longer exist and still have claims. */
-  private final Map<String, Thread> releases = new ConcurrentHashMap<>();
+  private final Map<String, Worker> releases = new ConcurrentHashMap<>();
 
   /** @param directory of the checkpoint; created with the first claim */
   public Devices(Path directory, ApiClient client, Drivers drivers) throws IOException {
@@ -178,7 +184,8 @@ public final class Devices implements AutoCloseable {
   /** For a pod that no longer exists: returns at once, and retries in the background until the drivers succeed. */
   public void releaseEventually(String podUid) {
     if (!claimsOf(podUid).isEmpty()) {
-      releases.computeIfAbsent(podUid, _ -> Thread.ofVirtual().name("unprepare").start(() -> persist(podUid)));
+      releases.computeIfAbsent(podUid,
+          _ -> Workers.SYSTEM.named("unprepare").backoff(RETRY).start(new Release(podUid)));
     }
   }
 
@@ -187,28 +194,37 @@ public final class Devices implements AutoCloseable {
     formerPods.stream().filter(uid -> !known.contains(uid)).forEach(this::releaseEventually);
   }
 
-  private void persist(String podUid) {
-    try {
-      for (int failures = 1; !claimsOf(podUid).isEmpty(); failures++) {
-        try {
-          release(podUid);
-        } catch (DeviceFailure failed) {
-          if (failures == 1) {
-            LOG.warn("Failed to unprepare the devices of deleted pod {}; will retry: {}", podUid, failed.text());
-          }
-          Thread.sleep(RETRY.after(failures));
-        }
+  private final class Release implements Task {
+    private final String podUid;
+    private boolean attempted;
+
+    Release(String podUid) {
+      this.podUid = podUid;
+    }
+
+    @Override
+    public Next run() throws InterruptedException {
+      if (claimsOf(podUid).isEmpty()) {
+        releases.remove(podUid);
+        return Next.done();
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } finally {
-      releases.remove(podUid);
+      try {
+        release(podUid);
+        return Next.now();
+      } catch (DeviceFailure failed) {
+        if (!attempted) {
+          LOG.warn("Failed to unprepare the devices of deleted pod {}; will retry: {}", podUid, failed.text());
+        }
+        return Next.retry();
+      } finally {
+        attempted = true;
+      }
     }
   }
 
   /** Afterwards no background release changes the checkpoint. */
   @Override
   public void close() {
-    releases.values().forEach(Worker::stop);
+    releases.values().forEach(Worker::close);
   }
 }

@@ -1,6 +1,9 @@
 package dev.keelson.agent.device;
 
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -18,7 +21,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the ResourceSlices of this node whose driver has vanished, so that no more pods are scheduled for them. */
+/**
+ * Deletes the ResourceSlices of this node whose driver has vanished, so that no more pods are scheduled for them. Any
+ * thread. Each such driver gets a worker "slice cleanup", which ends when the slices are deleted.
+ */
 final class SliceCleanup implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SliceCleanup.class);
   private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -29,7 +35,7 @@ final class SliceCleanup implements AutoCloseable {
   private final Duration grace;
   private final Predicate<String> isRegistered;
   /** By driver. Guarded by this. */
-  private final Map<String, Thread> pending = new HashMap<>();
+  private final Map<String, Worker> pending = new HashMap<>();
   private boolean closed;
 
   SliceCleanup(ApiClient client, String node, Duration grace, Predicate<String> isRegistered) {
@@ -46,30 +52,16 @@ final class SliceCleanup implements AutoCloseable {
   /** Starts the driver's grace period, or starts it again. */
   synchronized void of(String driver) {
     if (!closed) {
-      var earlier = pending.put(driver, Thread.ofVirtual().name("slice cleanup").start(() -> run(driver)));
-      Optional.ofNullable(earlier).ifPresent(Thread::interrupt);
+      pending.values().removeIf(Worker::hasEnded);
+      var earlier = pending.put(driver, Workers.SYSTEM.named("slice cleanup").firstAfter(grace).backoff(RETRY)
+          .start(() -> delete(driver) ? Next.done() : Next.retry()));
+      Optional.ofNullable(earlier).ifPresent(Worker::cancel);
     }
-  }
-
-  private void run(String driver) {
-    try {
-      Thread.sleep(grace);
-      for (int failures = 1; !delete(driver); failures++) {
-        Thread.sleep(RETRY.after(failures));
-      }
-    } catch (InterruptedException superseded) {
-      Thread.currentThread().interrupt();
-    } finally {
-      finished(driver);
-    }
-  }
-
-  private synchronized void finished(String driver) {
-    pending.remove(driver, Thread.currentThread());
   }
 
   private synchronized boolean isInGrace(String driver) {
-    return pending.containsKey(driver);
+    var worker = pending.get(driver);
+    return worker != null && !worker.hasEnded();
   }
 
   /** Returns false if it has to be tried again. */
@@ -94,6 +86,6 @@ final class SliceCleanup implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    pending.values().forEach(Thread::interrupt);
+    pending.values().forEach(Worker::cancel);
   }
 }

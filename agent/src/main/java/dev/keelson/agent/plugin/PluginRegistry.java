@@ -4,8 +4,10 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,7 +24,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches the directory in which plugins create their registration sockets. */
+/**
+ * Watches the directory in which plugins create their registration sockets. The worker "plugin registry" owns all
+ * fields; {@link #close} is for any thread.
+ */
 public final class PluginRegistry implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginRegistry.class);
   private static final int DEPTH_MAX = 4;
@@ -31,8 +36,10 @@ public final class PluginRegistry implements AutoCloseable {
 
   private final PluginDirectories directories;
   private final Map<String, PluginHandler> handlers;
-  private final Thread worker = Worker.thread("plugin registry", this::run);
-  private final Map<Socket, Thread> sockets = new HashMap<>();
+  private final Worker worker =
+      Workers.SYSTEM.named("plugin registry").retryAfter(RETRY).cleanUp(this::cancelSockets).build(this::watch);
+  private final Map<Socket, Worker> sockets = new HashMap<>();
+  private boolean reported;
 
   /** A plugin that restarts creates another socket at the same path. */
   private record Socket(Path path, FileTime modified) {}
@@ -49,23 +56,20 @@ public final class PluginRegistry implements AutoCloseable {
     return registry;
   }
 
-  private void run() {
-    try {
-      for (boolean reported = false; ; reported = true) {
-        try (var watcher = directories.registry().getFileSystem().newWatchService()) {
-          follow(watcher);
-        } catch (IOException failed) {
-          if (!reported) {
-            LOG.warn("Failed to watch {} for plugins; will retry: {}", directories.registry(), Causes.of(failed));
-          }
-        }
-        Thread.sleep(RETRY);
+  private Next watch() throws InterruptedException {
+    try (var watcher = directories.registry().getFileSystem().newWatchService()) {
+      follow(watcher);
+    } catch (IOException failed) {
+      if (!reported) {
+        LOG.warn("Failed to watch {} for plugins; will retry: {}", directories.registry(), Causes.of(failed));
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } finally {
-      sockets.values().forEach(Thread::interrupt);
+      reported = true;
     }
+    return Next.retry();
+  }
+
+  private void cancelSockets() {
+    sockets.values().forEach(Worker::cancel);
   }
 
   private void follow(WatchService watcher) throws IOException, InterruptedException {
@@ -74,9 +78,9 @@ public final class PluginRegistry implements AutoCloseable {
       var found = new HashSet<Socket>();
       scan(directories.registry(), DEPTH_MAX, watcher, found);
       sockets.keySet().stream().filter(socket -> !found.contains(socket)).toList()
-          .forEach(socket -> Objects.requireNonNull(sockets.remove(socket)).interrupt());
+          .forEach(socket -> Objects.requireNonNull(sockets.remove(socket)).cancel());
       found.forEach(socket -> sockets.computeIfAbsent(socket,
-          _ -> Thread.ofVirtual().name("plugin").start(new PluginSocket(socket.path(), handlers))));
+          _ -> Workers.SYSTEM.named("plugin").start(new PluginSocket(socket.path(), handlers))));
       for (var key = watcher.take(); key != null; key = watcher.poll()) {
         key.pollEvents();
         key.reset();
@@ -106,6 +110,6 @@ public final class PluginRegistry implements AutoCloseable {
   /** Afterwards the directories are not created again. */
   @Override
   public void close() {
-    Worker.stop(worker);
+    worker.close();
   }
 }

@@ -6,6 +6,8 @@ import dev.keelson.agent.plugin.proto.PluginInfo;
 import dev.keelson.agent.plugin.proto.RegistrationGrpc;
 import dev.keelson.agent.plugin.proto.RegistrationStatus;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Task;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,8 +18,8 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the plugin behind one socket registered while it is connected, until the thread is interrupted. */
-record PluginSocket(Path socket, Map<String, PluginHandler> handlers) implements Runnable {
+/** Keeps the plugin behind one socket registered while it is connected. Its worker "plugin" owns all fields. */
+final class PluginSocket implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(PluginSocket.class);
   private static final Duration CALL_MAX = Duration.ofSeconds(5);
   private static final int RESPONSE_BYTES_MAX = 64 << 10;
@@ -25,23 +27,27 @@ record PluginSocket(Path socket, Map<String, PluginHandler> handlers) implements
   /** The first attempts may come before the plugin listens, or just before it removes its socket. */
   private static final int REPORTED_FAILURE = 5;
 
+  private final Path socket;
+  private final Map<String, PluginHandler> handlers;
+  private int failures;
+
+  PluginSocket(Path socket, Map<String, PluginHandler> handlers) {
+    this.socket = socket;
+    this.handlers = handlers;
+  }
+
   @Override
-  public void run() {
-    try {
-      for (int failures = 1; ; failures++) {
-        try (var channel = new UnixChannel(socket, RESPONSE_BYTES_MAX)) {
-          follow(channel);
-          failures = 0;
-        } catch (StatusRuntimeException | InvalidPathException failed) {
-          if (failures == REPORTED_FAILURE) {
-            LOG.warn("Failed to register the plugin at {}; will retry: {}", socket, failed.getMessage());
-          }
-        }
-        Thread.sleep(RETRY.after(failures));
+  public Next run() throws InterruptedException {
+    try (var channel = new UnixChannel(socket, RESPONSE_BYTES_MAX)) {
+      follow(channel);
+      failures = 0;
+    } catch (StatusRuntimeException | InvalidPathException failed) {
+      failures++;
+      if (failures == REPORTED_FAILURE) {
+        LOG.warn("Failed to register the plugin at {}; will retry: {}", socket, failed.getMessage());
       }
-    } catch (InterruptedException removed) {
-      Thread.currentThread().interrupt();
     }
+    return Next.after(RETRY.after(failures));
   }
 
   /** A plugin that is killed leaves its socket behind, so only the connection shows that it is gone. */

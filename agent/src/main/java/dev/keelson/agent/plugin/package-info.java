@@ -1,8 +1,8 @@
 /**
  * kubelet's plugin registration: finds the sockets of plugins, and hands each plugin to the handler of its type.
  *
- * <p>Enter at {@link dev.keelson.agent.plugin.PluginRegistry}. One thread owns the set of sockets, and each socket has
- * a thread that owns its registration.
+ * <p>Enter at {@link dev.keelson.agent.plugin.PluginRegistry}. One worker owns the set of sockets, and each socket has
+ * a worker that owns its registration.
  *
  * <p>{@link dev.keelson.agent.plugin.PodsMount} shows the pods' directories where plugins expect them.
  *

@@ -2,24 +2,24 @@ package dev.keelson.agent.device.plugin;
 
 import dev.keelson.agent.metrics.Counts;
 import dev.keelson.agent.node.DeviceCount;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.agent.plugin.PluginHandler;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * The registered device plugins of a node, and the devices that they list.
  *
  * <p>Any thread. The monitor guards every change; readers use an immutable snapshot and never block. Each plugin has a
- * thread that receives its device lists. One timer thread ends grace periods and runs the listeners. Neither a call to
- * a plugin nor a listener runs under the monitor.
+ * thread that receives its device lists. The worker "device timer" ends grace periods and runs the listeners. Neither a
+ * call to a plugin nor a listener runs under the monitor.
  */
 public final class DevicePlugins implements PluginHandler, AutoCloseable {
   /** The type with which they register in the plugin registry. */
@@ -45,19 +45,16 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   private final ResourceNames names;
   private final Counts registrations =
       new Counts("kubelet_device_plugin_registration_total", "Registrations of device plugins.", "resource_name");
-  /** Discards the tasks that are scheduled after {@link #close}. */
-  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-      1, Thread.ofVirtual().name("device timer").factory(), new ThreadPoolExecutor.DiscardPolicy());
+  private final Worker worker = Workers.SYSTEM.named("device timer").firstAfter(ChronoUnit.FOREVER.getDuration())
+      .atMostEvery(NOTICE_PAUSE).build(this::notifyListeners);
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /** The snapshot, by name. */
   private volatile Map<String, Resource> resources = Map.of();
   /** By resource, the instance that registered last. It may not have listed its devices yet. */
   private final Map<String, PluginConnection> connections = new HashMap<>();
   /** By resource, the end of its grace period. */
-  private final Map<String, ScheduledFuture<?>> expiries = new HashMap<>();
-  private final List<Runnable> listeners = new ArrayList<>();
-  private boolean changedSinceNotice;
-  private boolean noticeScheduled;
+  private final Map<String, Worker.Timer> expiries = new HashMap<>();
   private boolean closed;
 
   /**
@@ -75,34 +72,24 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   public DevicePlugins(Path directory, Timeouts timeouts) throws IOException {
     this.timeouts = timeouts;
     this.names = new ResourceNames(directory);
-    timer.setRemoveOnCancelPolicy(true);
     names.read().forEach(this::remember);
+    worker.start();
   }
 
-  /** The listener runs on the timer thread after devices, their health or their plugin have changed. */
-  public synchronized void onChange(Runnable listener) {
+  /** The listener runs on the worker after devices, their health or their plugin have changed. */
+  public void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
-  private void notifyListeners() {
-    for (var listener : dueListeners()) {
-      var _ = Worker.attempt("report a change of devices", listener);
+  private Next notifyListeners() {
+    for (var listener : listeners) {
+      try {
+        listener.run();
+      } catch (RuntimeException failed) {
+        LOG.error("Failed to report a change of devices", failed);
+      }
     }
-  }
-
-  /** A notice schedules the next one, which covers all changes during the pause. Without a change, the timer rests. */
-  private synchronized List<Runnable> dueListeners() {
-    if (!changedSinceNotice) {
-      noticeScheduled = false;
-      return List.of();
-    }
-    changedSinceNotice = false;
-    var _ = after(NOTICE_PAUSE, this::notifyListeners);
-    return List.copyOf(listeners);
-  }
-
-  private ScheduledFuture<?> after(Duration delay, Runnable task) {
-    return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return Next.idle();
   }
 
   @Override
@@ -132,8 +119,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     Optional.ofNullable(connections.get(name)).ifPresent(former -> stopped(former, "another instance has registered"));
     connections.put(name, plugin);
     registrations.of(name).increment();
-    Thread.ofVirtual().name("device plugin").start(
-        () -> stopped(plugin, plugin.watch(devices -> listed(plugin, devices))));
+    Threads.start("device plugin", () -> stopped(plugin, plugin.watch(devices -> listed(plugin, devices))));
     return Optional.empty();
   }
 
@@ -173,7 +159,8 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     }
   }
 
-  private synchronized void put(Resource resource) {
+  /** The caller holds the monitor. */
+  private void put(Resource resource) {
     var name = resource.name();
     var next = new HashMap<>(resources);
     if (resource.equals(next.put(name, resource))) {
@@ -181,22 +168,18 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     }
     resources = Map.copyOf(next);
     var obsolete = resource.plugin().isEmpty() && !resource.expired()
-        ? expiries.put(name, after(timeouts.grace(), () -> expire(name))) : expiries.remove(name);
+        ? expiries.put(name, worker.after(timeouts.grace(), () -> expire(resource))) : expiries.remove(name);
     if (obsolete != null) {
-      obsolete.cancel(false);
+      obsolete.cancel();
     }
-    changedSinceNotice = true;
-    if (!noticeScheduled) {
-      noticeScheduled = true;
-      timer.execute(this::notifyListeners);
-    }
+    worker.wake();
   }
 
-  private synchronized void expire(String name) {
-    // While this task waited for the monitor, the plugin may have returned, and even stopped again.
-    var current = expiries.get(name);
-    if (current != null && current.getDelay(TimeUnit.NANOSECONDS) <= 0) {
-      find(name).map(Resource::afterGrace).ifPresent(this::put);
+  // While the timer waited for the monitor, the plugin may have returned and stopped again, leaving an equal resource.
+  @SuppressWarnings("ReferenceEquality")
+  private synchronized void expire(Resource resource) {
+    if (!closed && resources.get(resource.name()) == resource) {
+      put(resource.afterGrace());
     }
   }
 
@@ -257,8 +240,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    timer.shutdownNow();
-    expiries.clear();
+    worker.cancel();
     connections.values().forEach(PluginConnection::close);
     connections.clear();
   }
