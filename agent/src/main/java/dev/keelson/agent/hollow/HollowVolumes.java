@@ -1,6 +1,9 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -24,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates and deletes PersistentVolumes for claims, without any storage behind them. Its keys are claims, which have a
- * namespace, and volumes, which have none.
+ * namespace, and volumes, which have none. The worker "hollow-volumes" handles them one at a time.
  */
 public final class HollowVolumes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HollowVolumes.class);
@@ -39,7 +42,7 @@ public final class HollowVolumes implements AutoCloseable {
   private final TypedInformer<PersistentVolumeClaim> claims;
   private final TypedInformer<PersistentVolume> volumes;
   private final WorkQueue<ObjectKey> due;
-  private final Thread worker;
+  private final Worker worker;
 
   private HollowVolumes(ApiClient client, InstantSource clock, RandomGenerator random) {
     this.client = client;
@@ -48,7 +51,7 @@ public final class HollowVolumes implements AutoCloseable {
     volumes = TypedInformer.start(client, PersistentVolume.TYPE, Selection.ALL, random);
     claims.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
     volumes.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
-    worker = Thread.ofVirtual().name("hollow-volumes").start(this::work);
+    worker = Workers.SYSTEM.named("hollow-volumes").start(this::handleNext);
   }
 
   /** Creates the driver and the storage class unless they exist, and starts. */
@@ -72,14 +75,10 @@ public final class HollowVolumes implements AutoCloseable {
     return object;
   }
 
-  private void work() {
-    try {
-      for (var key = due.take(); key.isPresent(); key = due.take()) {
-        look(key.get());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next handleNext() throws InterruptedException {
+    var key = due.take();
+    key.ifPresent(this::look);
+    return key.isPresent() ? Next.now() : Next.done();
   }
 
   private void look(ObjectKey key) {
@@ -140,7 +139,7 @@ public final class HollowVolumes implements AutoCloseable {
   @Override
   public void close() {
     due.close();
-    worker.interrupt();
+    worker.cancel();
     claims.close();
     volumes.close();
   }

@@ -2,6 +2,7 @@ package dev.keelson.agent.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.csi.mount.VolumeHost;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.types.authentication.v1.TokenRequestStatus;
@@ -29,7 +30,7 @@ record DriverHost(Tokens tokens, EventRecorder events, StorageOperations operati
 
   @Override
   public void released(String podUid) {
-    Thread.ofVirtual().name("volume removal").start(() -> cleanUp.accept(podUid));
+    Threads.start("volume removal", () -> cleanUp.accept(podUid));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.keelson.agent.volume;
 
+import java.io.Closeable;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -7,18 +9,29 @@ import java.util.Set;
 public final class KeyedLocks<K> {
   private final Set<K> held = new HashSet<>();
 
-  public synchronized void lock(K key) throws InterruptedException {
-    while (!held.add(key)) {
+  public void lock(K key) throws InterruptedException {
+    var _ = lockAll(Set.of(key));
+  }
+
+  /** Takes all locks at once, so that a waiting caller blocks no other. Closing the result releases them. */
+  public synchronized Closeable lockAll(Set<K> keys) throws InterruptedException {
+    while (!Collections.disjoint(held, keys)) {
       wait();
     }
+    held.addAll(keys);
+    return () -> unlockAll(keys);
   }
 
   synchronized boolean tryLock(K key) {
     return held.add(key);
   }
 
-  public synchronized void unlock(K key) {
-    held.remove(key);
+  public void unlock(K key) {
+    unlockAll(Set.of(key));
+  }
+
+  private synchronized void unlockAll(Set<K> keys) {
+    held.removeAll(keys);
     notifyAll();
   }
 }

@@ -5,22 +5,25 @@ import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 
-/** Passes on failures that no caller waits for: those of a pod as events, those of the node to its readiness. */
+/**
+ * Passes on failures that no caller waits for: those of a pod as events, those of the node to its readiness. Any
+ * thread.
+ */
 final class Reporting implements EventRecorder {
-  private volatile EventRecorder events = EventRecorder.NONE;
-  private volatile PartHealth health = PartHealth.IGNORED;
+  private volatile Targets targets = new Targets(EventRecorder.NONE, PartHealth.IGNORED);
 
-  void to(EventRecorder recorder, PartHealth part) {
-    events = recorder;
-    health = part;
+  private record Targets(EventRecorder events, PartHealth health) {}
+
+  void to(EventRecorder events, PartHealth health) {
+    targets = new Targets(events, health);
   }
 
   PartHealth health() {
-    return health;
+    return targets.health();
   }
 
   @Override
   public void record(ObjectNode about, EventType type, String reason, String message) {
-    events.record(about, type, reason, message);
+    targets.events().record(about, type, reason, message);
   }
 }

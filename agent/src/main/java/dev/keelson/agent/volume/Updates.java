@@ -1,6 +1,9 @@
 package dev.keelson.agent.volume;
 
 import dev.keelson.agent.pod.resize.PodSize;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the files of a pod's volumes must be checked again: immediately when a relevant part of the pod has
  * changed, otherwise about every minute, because ConfigMaps, Secrets and tokens change independently. Any thread.
+ * The worker "volumes" runs the periodic round.
  */
 final class Updates implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Updates.class);
@@ -24,7 +28,7 @@ final class Updates implements AutoCloseable {
 
   private final Consumer<Pod> update;
   private final Runnable round;
-  private final Thread thread = Thread.ofVirtual().name("volumes").unstarted(this::run);
+  private final Worker worker;
 
   /** The newest that is known of each pod, by uid. */
   private final Map<String, Pod> pods = new ConcurrentHashMap<>();
@@ -35,13 +39,14 @@ final class Updates implements AutoCloseable {
    * @param update is called for a pod that has changed
    * @param round is called every minute
    */
-  Updates(Consumer<Pod> update, Runnable round) {
+  Updates(Consumer<Pod> update, Runnable round, Workers workers) {
     this.update = update;
     this.round = round;
+    this.worker = workers.named("volumes").firstAfter(PERIOD).build(this::runRound);
   }
 
   void start() {
-    thread.start();
+    worker.start();
   }
 
   /** Its files are being made for this version; a report of the pod's node that comes meanwhile changes nothing. */
@@ -70,23 +75,17 @@ final class Updates implements AutoCloseable {
     return pods.values();
   }
 
-  private void run() {
+  private Next runRound() {
     try {
-      while (true) {
-        Thread.sleep(PERIOD);
-        try {
-          round.run();
-        } catch (RuntimeException | Error failed) {
-          LOG.error("Failed to update volumes; will retry in a minute", failed);
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      round.run();
+    } catch (RuntimeException | Error failed) {
+      LOG.error("Failed to update volumes; will retry in a minute", failed);
     }
+    return Next.after(PERIOD);
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume;
 
 import dev.keelson.agent.pod.environment.ConfigFailure;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -35,7 +36,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
     var shared = roundKinds.get();
     for (var pod : updates.pods()) {
       if (busy.tryLock(pod.uid())) {
-        var _ = Thread.ofVirtual().name("volume update").start(() -> updateAndUnlock(pod, shared)).join(turn);
+        var _ = Threads.start("volume update", () -> updateAndUnlock(pod, shared)).join(turn);
       }
     }
   }

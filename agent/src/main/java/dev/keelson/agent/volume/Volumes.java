@@ -14,6 +14,7 @@ import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.types.core.v1.Container;
@@ -51,7 +52,7 @@ public final class Volumes implements AutoCloseable {
   private final VolumeRefresh refresh;
   private final VolumeRemoval removal;
   private final KeyedLocks<String> busy = new KeyedLocks<>();
-  private final Updates updates = new Updates(this::update, () -> updateAll(UPDATE_TURN));
+  private final Updates updates = new Updates(this::update, () -> updateAll(UPDATE_TURN), Workers.SYSTEM);
   private final Reporting reporting = new Reporting();
   private final Linux linux;
   private final SubPaths parts;

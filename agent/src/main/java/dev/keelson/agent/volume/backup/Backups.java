@@ -3,6 +3,7 @@ package dev.keelson.agent.volume.backup;
 import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
@@ -66,7 +67,7 @@ public final class Backups {
   public void recover() throws IOException {
     cleanUp();
     pause.thaw();
-    recovery = Optional.of(Thread.ofPlatform().name("backup recovery").daemon().start(() -> {
+    recovery = Optional.of(Threads.startPlatform("backup recovery", () -> {
       try {
         pause.recover();
       } catch (IOException | InterruptedException failed) {

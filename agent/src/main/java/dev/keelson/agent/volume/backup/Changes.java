@@ -6,18 +6,19 @@ import dev.keelson.agent.linux.FileTree;
 import dev.keelson.agent.linux.OpenDirectory;
 import dev.keelson.agent.linux.RawPath;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
@@ -34,6 +35,7 @@ public final class Changes {
   private static final int PATH_BYTES_MAX = 4_000;
   private static final int PATH_BYTES_SHOWN = 60;
   private static final long ODD_MULTIPLIER = 0x9e3779b97f4a7c15L;
+  private static final Wait CLOCK_TICK = Wait.forever().every(Duration.ofMillis(1));
 
   private final LongSupplier clock;
   private final long sinceNanos;
@@ -94,9 +96,11 @@ public final class Changes {
   void touch(Path data) throws IOException, InterruptedException {
     var _ = changedFiles(data, (entry, _, _) -> {
       long before = entry.status().changedNanos();
-      while (entry.directory().touch(entry.name()).filter(now -> now.changedNanos() == before).isPresent()) {
-        checkInterrupt();
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+      try {
+        var _ = CLOCK_TICK.until(
+            () -> entry.directory().touch(entry.name()).filter(now -> now.changedNanos() == before).isEmpty());
+      } catch (InterruptedException _) {
+        throw new InterruptedIOException();
       }
     });
   }

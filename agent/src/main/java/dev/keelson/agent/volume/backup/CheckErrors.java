@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Classifies the errors that {@code restic check} prints, which have no structured form. Any thread. */
+/**
+ * Classifies the errors that {@code restic check} prints, which have no structured form. The thread that reads restic's
+ * output calls {@link #add}; the job's thread calls the other methods after {@link Exit#await} has joined that thread.
+ */
 final class CheckErrors {
   private static final Pattern CORRUPT_PACK =
       Pattern.compile("(?:Pack ID does not match, want |pack (?=\\w+ contains \\d+ errors))([0-9a-f]{64})");
@@ -24,7 +27,7 @@ final class CheckErrors {
   private boolean ofSnapshots;
   private String first = "";
 
-  synchronized void add(String line) {
+  void add(String line) {
     var pack = CORRUPT_PACK.matcher(line);
     if (pack.find()) {
       corrupt = true;
@@ -43,26 +46,26 @@ final class CheckErrors {
     first = first.isEmpty() ? Exit.brief(line) : first;
   }
 
-  synchronized String first() {
+  String first() {
     return first;
   }
 
   /** Whether a file has other content than it should, which a new index does not reveal. */
-  synchronized boolean hasCorruption() {
+  boolean hasCorruption() {
     return corrupt;
   }
 
-  synchronized List<String> corruptPacks() {
+  List<String> corruptPacks() {
     return List.copyOf(corruptPacks);
   }
 
   /** Whether the index lists only data that exists. Then some snapshots are damaged, but a new one will not be. */
-  synchronized boolean concernOnlySnapshots() {
+  boolean concernOnlySnapshots() {
     return ofSnapshots && !corrupt && !wrongIndex;
   }
 
   /** The smallest part of the data that includes a corrupt file; restic divides them by the first byte of the id. */
-  synchronized String reread() {
+  String reread() {
     return corruptPacks.stream().findFirst()
         .map(id -> (HexFormat.fromHexDigits(id, 0, 2) + 1) + "/" + Handling.PARTS_MAX).orElse("");
   }

@@ -3,6 +3,7 @@ package dev.keelson.agent.volume.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.base.worker.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +45,7 @@ record Exit(int code, String errors) {
 
   /** A platform thread, because reading a pipe would occupy the carrier of a virtual one for hours. */
   private static Thread read(InputStream stream, Consumer<String> consumer) {
-    return Thread.ofPlatform().name("backup output").daemon().start(() -> {
+    return Threads.startPlatform("backup output", () -> {
       try (var lines = new BufferedReader(new InputStreamReader(stream, UTF_8))) {
         for (var line = lines.readLine(); line != null; line = lines.readLine()) {
           consumer.accept(line);

@@ -4,14 +4,18 @@ import dev.keelson.agent.cgroup.Freezer;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.base.GoDuration;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Freezes cgroups while some work is done. A shell in its own session does the freezing, and thaws when its input ends
@@ -84,39 +88,44 @@ final class Freeze {
     return Tools.HERE.start(command.toArray(String[]::new));
   }
 
+  /** Each check comes one pause after a request to freeze, so the first attempt only sends a request. */
   static void freeze(Process shell, List<Freezer> freezers) throws IOException, InterruptedException {
-    do {
+    var requested = new AtomicBoolean();
+    var _ = Wait.forever().every(POLL).until(() -> {
+      if (requested.getAndSet(true) && areFrozen(freezers)) {
+        return true;
+      }
       shell.getOutputStream().write('\n');
       shell.getOutputStream().flush();
       if (shell.getInputStream().read() < 0) {
         throw new IOException("the shell that freezes the pods has exited; try again");
       }
-      Thread.sleep(POLL);
-    } while (!areFrozen(freezers));
+      return false;
+    });
   }
 
   private static void supervise(Process shell, List<Freezer> freezers, Duration limit, Work work)
       throws IOException, InterruptedException {
-    try (var worker = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("backup pause").daemon().factory())) {
-      var stayedFrozen = worker.submit(() -> {
-        freeze(shell, freezers);
-        work.run();
-        return areFrozen(freezers);
-      });
+    var stayedFrozen = new FutureTask<Boolean>(() -> {
+      freeze(shell, freezers);
+      work.run();
+      return areFrozen(freezers);
+    });
+    var ended = CompletableFuture.runAsync(stayedFrozen, task -> Threads.startPlatform("backup pause", task));
+    try {
       var _ = shell.onExit().thenRun(() -> stayedFrozen.cancel(true));
-      try {
-        if (!stayedFrozen.get()) {
-          throw thawedEarly(shell, limit);
-        }
-      } catch (CancellationException _) {
+      if (!stayedFrozen.get()) {
         throw thawedEarly(shell, limit);
-      } catch (ExecutionException failed) {
-        release(shell);
-        throw shell.exitValue() != 0 ? thawedEarly(shell, limit)
-            : failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
-      } finally {
-        stayedFrozen.cancel(true);
       }
+    } catch (CancellationException _) {
+      throw thawedEarly(shell, limit);
+    } catch (ExecutionException failed) {
+      release(shell);
+      throw shell.exitValue() != 0 ? thawedEarly(shell, limit)
+          : failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
+    } finally {
+      stayedFrozen.cancel(true);
+      ended.join(); // The work must not outlive this call, even if the caller is interrupted.
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume.backup;
 
 import dev.keelson.agent.linux.BootClock;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,7 +59,7 @@ record PauseHooks(PodControl pods, Duration limit) {
   Map<Hook, String> runPost(List<Hook> hooks) {
     var running = new LinkedHashMap<Hook, CompletableFuture<Optional<String>>>();
     for (var hook : hooks) {
-      running.put(hook, CompletableFuture.supplyAsync(() -> run(hook), Thread::startVirtualThread));
+      running.put(hook, CompletableFuture.supplyAsync(() -> run(hook), task -> Threads.start("backup hook", task)));
     }
     var failures = new LinkedHashMap<Hook, String>();
     running.forEach((hook, outcome) -> outcome.join().ifPresent(text -> failures.put(hook, text)));

@@ -8,6 +8,7 @@ import dev.keelson.agent.volume.jail.Bind;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Item;
@@ -111,7 +112,7 @@ final class Restic {
     var ids = new ArrayList<String>();
     var process = start(List.of(), false, List.of("list", "snapshots"));
     var inTime = process.onExit().orTimeout(CONNECT_SECONDS, TimeUnit.SECONDS);
-    var _ = inTime.whenCompleteAsync((_, _) -> Jail.kill(process));
+    var _ = inTime.whenCompleteAsync((_, _) -> Jail.kill(process), task -> Threads.startPlatform("restic kill", task));
     var exit = Exit.await(process, ids::add);
     if (exit.code() == 0) {
       return Optional.of(ids);

@@ -1,5 +1,6 @@
 package dev.keelson.agent.volume.files;
 
+import dev.keelson.base.worker.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -39,7 +40,7 @@ public final class RemoteCalls {
       throw noResponse();
     }
     var result = new CompletableFuture<T>();
-    Thread.ofPlatform().name("remote volume").daemon().start(() -> {
+    Threads.startPlatform("remote volume", () -> {
       try {
         result.complete(call.run());
       } catch (IOException | RuntimeException failed) {

@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume.home;
 
 import dev.keelson.agent.linux.OwnedFiles;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,15 +13,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** Finds the pods that use a local volume, and delays new ones. A pod uses a volume once it has a link to the data. */
+/**
+ * Finds the pods that use a local volume, and delays new ones. A pod uses a volume once it has a link to the data. Any
+ * thread.
+ */
 public final class Gate {
   private static final String LINKS = "volumes/kubernetes.io~local-volume";
-  private static final Duration STOP_POLL = Duration.ofMillis(50);
-  private static final Duration STOP_WAIT_MAX = Duration.ofMinutes(2);
+  private static final Wait STOP_WAIT = Wait.atMost(Duration.ofMinutes(2)).every(Duration.ofMillis(50));
 
   private final Path pods;
   private final Path volumes;
@@ -54,15 +58,12 @@ public final class Gate {
    * can write until its containers have stopped; its links are removed after that.
    */
   public List<Pod> awaitUsers(String volume, Supplier<List<Pod>> active) throws IOException, InterruptedException {
-    for (long left = STOP_WAIT_MAX.dividedBy(STOP_POLL); left > 0; left--) {
+    return STOP_WAIT.<List<Pod>, IOException>untilPresent(() -> {
       var uids = linked(volumes.resolve(volume));
       var users = active.get().stream().filter(pod -> uids.contains(pod.uid())).toList();
-      if (users.size() == uids.size()) {
-        return users;
-      }
-      Thread.sleep(STOP_POLL);
-    }
-    throw new IOException("a deleted or terminated pod has not released volume " + volume + "; see the agent's log");
+      return users.size() == uids.size() ? Optional.of(users) : Optional.empty();
+    }).orElseThrow(() ->
+        new IOException("a deleted or terminated pod has not released volume " + volume + "; see the agent's log"));
   }
 
   boolean isUsed(Path home) throws IOException {

@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume.jail;
 
 import dev.keelson.base.file.SearchPath;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,7 +96,7 @@ public final class Jail {
   /** The parent-death signal comes when the starting thread exits, so that thread waits for the process. */
   private static Process launch(ProcessBuilder builder) throws IOException {
     var started = new CompletableFuture<Process>();
-    Thread.ofPlatform().name("jail").daemon().start(() -> {
+    Threads.startPlatform("jail", () -> {
       try {
         var process = builder.start();
         started.complete(process);

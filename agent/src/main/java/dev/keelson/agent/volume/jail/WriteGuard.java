@@ -2,6 +2,8 @@ package dev.keelson.agent.volume.jail;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,10 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
-/** Keeps a long copy from filling the disk, and from piling up dirty pages that would delay the store's fsyncs. */
+/**
+ * Keeps a long copy from filling the disk, and from piling up dirty pages that would delay the store's fsyncs. The copy
+ * runs on the caller's thread, and has its own worker "write guard".
+ */
 public final class WriteGuard {
   private static final long RESERVE_BYTES = 512L << 20;
   private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -33,11 +36,22 @@ public final class WriteGuard {
    */
   public static <T> T during(Path destination, Path disk, Runnable stop, Copy<T> copy)
       throws IOException, InterruptedException {
-    var finished = new CountDownLatch(1);
-    var failure = CompletableFuture.supplyAsync(() -> watch(destination, disk, stop, finished),
-        Thread.ofPlatform().name("write guard").daemon()::start);
+    var failure = new CompletableFuture<Optional<Exception>>();
+    var guard = Workers.SYSTEM.named("write guard").onPlatformThread().firstAfter(PERIOD).start(() -> {
+      try {
+        syncOrStop(destination, disk, stop).ifPresent(failed -> failure.complete(Optional.of(failed)));
+      } catch (RuntimeException | Error broken) {
+        failure.completeExceptionally(broken);
+      }
+      return failure.isDone() ? Next.done() : Next.after(PERIOD);
+    });
+    // A message ends the guard, because it waits for a running sync. An interrupt would lose that sync's error.
+    Closeable finish = () -> guard.post(() -> {
+      failure.complete(Optional.empty());
+      guard.cancel();
+    });
     T result;
-    try (Closeable _ = finished::countDown) {
+    try (Closeable _ = finish) {
       result = copy.run();
     } catch (IOException | InterruptedException failed) {
       check(failure.join());
@@ -53,12 +67,10 @@ public final class WriteGuard {
     }
   }
 
-  private static Optional<Exception> watch(Path destination, Path disk, Runnable stop, CountDownLatch finished) {
+  private static Optional<Exception> syncOrStop(Path destination, Path disk, Runnable stop) {
     try {
-      while (!finished.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
-        requireRoom(disk);
-        sync(destination);
-      }
+      requireRoom(disk);
+      sync(destination);
       return Optional.empty();
     } catch (IOException | InterruptedException failed) {
       stop.run();

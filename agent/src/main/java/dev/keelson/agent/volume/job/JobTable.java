@@ -1,6 +1,9 @@
 package dev.keelson.agent.volume.job;
 
 import dev.keelson.agent.volume.backup.SnapshotLost;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.RecordJson;
@@ -20,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The running and recent jobs. A job that nobody polls is cancelled, because its server has gone. */
+/**
+ * The running and recent jobs. Any thread; the monitor guards the table and its entries. Each job runs on its own
+ * thread. Its worker "volume job timer" cancels it if nobody polls it, because its server has then gone.
+ */
 final class JobTable {
   private static final Logger LOG = LoggerFactory.getLogger(JobTable.class);
   static final int JOBS_MAX = 256;
@@ -34,6 +40,7 @@ final class JobTable {
 
   private final Runner runner;
   private final InstantSource clock;
+  private final Workers workers;
   /** The least recently polled first. */
   private final Map<String, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -42,36 +49,28 @@ final class JobTable {
     final CountDownLatch finished = new CountDownLatch(1);
     /** The transfer whose abort cancels this job. */
     final String transfer;
+    /** The job reports its progress here without the monitor. */
     volatile JobState state = running("starting");
-    volatile Instant polled = Instant.EPOCH;
-    private @Nullable Thread thread;
+    Instant polled = Instant.EPOCH;
+    @Nullable Thread thread;
 
     Run(String transfer) {
       this.transfer = transfer;
     }
 
-    synchronized void start(Runnable work) {
-      thread = Thread.ofPlatform().name("volume job").daemon().start(work);
-    }
-
     /** Only once, so that the job can clean up. */
-    synchronized void cancel() {
+    void cancel() {
       if (thread != null) {
         thread.interrupt();
         thread = null;
       }
     }
-
-    synchronized void finish(JobState result) {
-      thread = null;
-      state = result;
-      finished.countDown();
-    }
   }
 
-  JobTable(Runner runner, InstantSource clock) {
+  JobTable(Runner runner, InstantSource clock, Workers workers) {
     this.runner = runner;
     this.clock = clock;
+    this.workers = workers;
   }
 
   /** A failure is reported once, so that the same request then tries again. */
@@ -100,10 +99,16 @@ final class JobTable {
     }
     var run = new Run(job.kind() == Job.Kind.ABORT || job.kind() == Job.Kind.RETIRE ? "" : job.transfer());
     run.polled = clock.instant();
-    run.start(() -> run.finish(execute(job, run)));
+    run.thread = Threads.startPlatform("volume job", () -> finish(run, execute(job, run)));
     runs.put(job.id(), run);
-    Thread.ofVirtual().name("volume job timer").start(() -> supervise(run));
+    workers.named("volume job timer").firstAfter(POLL).start(() -> supervise(run));
     return run;
+  }
+
+  private synchronized void finish(Run run, JobState result) {
+    run.thread = null;
+    run.state = result;
+    run.finished.countDown();
   }
 
   private JobState execute(Job job, Run run) {
@@ -126,16 +131,11 @@ final class JobTable {
     return new JobState(JobState.State.FAILED, cause, results);
   }
 
-  private void supervise(Run run) {
-    try {
-      while (!run.finished.await(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
-        if (clock.instant().isAfter(run.polled.plus(SILENCE_MAX))) {
-          run.cancel();
-        }
-      }
-    } catch (InterruptedException _) {
+  private synchronized Next supervise(Run run) {
+    if (clock.instant().isAfter(run.polled.plus(SILENCE_MAX))) {
       run.cancel();
     }
+    return run.thread == null ? Next.done() : Next.after(POLL);
   }
 
   synchronized void cancel(String transfer) {

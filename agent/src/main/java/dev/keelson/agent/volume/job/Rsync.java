@@ -1,6 +1,7 @@
 package dev.keelson.agent.volume.job;
 
 import dev.keelson.agent.volume.jail.Jail;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,7 +9,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** A jailed rsync whose standard input and output are connected to another node. */
+/**
+ * A jailed rsync whose standard input and output are connected to another node. {@link #firstError} is for the caller
+ * of {@link #run}, after that has returned; the other methods are for any thread.
+ */
 final class Rsync implements AutoCloseable {
   private static final int PIECE_BYTES = 64 << 10;
   private static final int LINE_MAX = 400;
@@ -16,7 +20,7 @@ final class Rsync implements AutoCloseable {
   private static final Pattern PROGRESS = Pattern.compile("([\\d.,]+[KMGTP]?) +\\d+% +(\\S+)B/s.*");
 
   private final Process process;
-  private volatile String firstError = "";
+  private String firstError = "";
 
   Rsync(Process process) {
     this.process = process;
@@ -24,22 +28,21 @@ final class Rsync implements AutoCloseable {
 
   /** Relays until rsync exits, and returns its exit code. Pipes block, so all threads are platform threads. */
   int run(Link link, Consumer<String> progress) throws InterruptedException {
-    var threads = Thread.ofPlatform().name("rsync").daemon();
-    threads.start(() -> {
+    Threads.startPlatform("rsync", () -> {
       try (var input = process.getOutputStream()) {
         copy(link.input(), input);
       } catch (IOException _) {
         // rsync reports the broken stream.
       }
     });
-    var sender = threads.start(() -> {
+    var sender = Threads.startPlatform("rsync", () -> {
       try (var output = process.getInputStream()) {
         copy(output, link.output());
       } catch (IOException _) {
         // As above.
       }
     });
-    var reader = threads.start(() -> readMessages(progress));
+    var reader = Threads.startPlatform("rsync", () -> readMessages(progress));
     int code = process.waitFor();
     var _ = sender.join(DRAIN_MAX);
     reader.join();

@@ -2,6 +2,7 @@ package dev.keelson.agent.volume.job;
 
 import dev.keelson.agent.volume.ClaimUsage;
 import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.NodeCopy.Role;
@@ -31,8 +32,7 @@ final class Stock {
 
   Stock(Copies copies, InstantSource clock) {
     this.copies = copies;
-    this.usage = new ClaimUsage(clock,
-        task -> measuring.set(Optional.of(Thread.ofPlatform().name("volume usage").daemon().start(task))));
+    this.usage = new ClaimUsage(clock, task -> measuring.set(Optional.of(Threads.startPlatform("volume usage", task))));
   }
 
   void setSized(String volume, boolean isSized) {

@@ -4,6 +4,7 @@ import dev.keelson.agent.volume.backup.Backups;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.agent.volume.jail.WriteGuard;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -111,10 +112,13 @@ final class TransferWork {
   }
 
   private void seal(Spare held, Consumer<String> progress) throws IOException, InterruptedException {
-    for (var users = copies.seal(held); !users.isEmpty(); users = copies.seal(held)) {
-      progress.accept("waiting for pod " + users.getFirst().name() + " to stop");
-      Thread.sleep(SEAL_PAUSE);
-    }
+    var _ = Wait.forever().every(SEAL_PAUSE).until(() -> {
+      var users = copies.seal(held);
+      if (!users.isEmpty()) {
+        progress.accept("waiting for pod " + users.getFirst().name() + " to stop");
+      }
+      return users.isEmpty();
+    });
   }
 
   private boolean drain(String volume) throws IOException, InterruptedException {

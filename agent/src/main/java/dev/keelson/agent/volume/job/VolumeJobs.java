@@ -1,10 +1,14 @@
 package dev.keelson.agent.volume.job;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.volume.KeyedLocks;
 import dev.keelson.agent.volume.backup.Backups;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Wait;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Reason;
@@ -27,7 +31,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the jobs that servers send, and cleans up after transfers that ended while this agent was unreachable. */
+/**
+ * Runs the jobs that servers send. Any thread. The worker "volume cleanup" cleans up after transfers that ended while
+ * this agent was unreachable.
+ */
 public final class VolumeJobs implements VolumeService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeJobs.class);
   private static final Duration API_PAUSE = Duration.ofMillis(500);
@@ -37,10 +44,10 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   private final Copies copies;
   private final TransferWork transfers;
   private final Stock stock;
-  private final JobLocks locks = new JobLocks();
+  private final KeyedLocks<String> locks = new KeyedLocks<>();
   private final JobTable table;
   private final WorkQueue<String> cleanups;
-  private final Thread cleaner;
+  private final Worker cleaner;
 
   private VolumeJobs(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock) {
     this.node = node;
@@ -48,9 +55,9 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     this.copies = new Copies(homes, node);
     this.transfers = new TransferWork(copies, new Jail(homes.directory()), backups, bandwidth);
     this.stock = new Stock(copies, clock);
-    this.table = new JobTable(this::run, clock);
+    this.table = new JobTable(this::run, clock, Workers.SYSTEM);
     this.cleanups = new WorkQueue<>(clock, Backoff.USUAL);
-    this.cleaner = Worker.thread("volume cleanup", this::clean);
+    this.cleaner = Workers.SYSTEM.named("volume cleanup").build(this::cleanUpNext);
   }
 
   /**
@@ -101,7 +108,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
       return Map.of();
     }
     progress.accept("waiting for another job on node " + node.nodeName());
-    try (var _ = locks.take(JobRules.locks(job))) {
+    try (var _ = locks.lockAll(JobRules.locks(job))) {
       progress.accept("starting");
       switch (job.kind()) {
         case BACKUP -> {
@@ -135,16 +142,12 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
 
   /** Waits for the API, so that the loss of one server does not fail a transfer. */
   private Optional<PersistentVolume> read(String volume) throws InterruptedException {
-    while (true) {
-      try {
-        return node.volume(volume);
-      } catch (Unreachable | Refusal failed) {
-        if (failed instanceof Refusal refusal && refusal.code() < 500 && refusal.reason() != Reason.TOO_MANY_REQUESTS) {
-          throw refusal;
-        }
-        Thread.sleep(API_PAUSE);
-      }
-    }
+    return Wait.forever().every(API_PAUSE).retrying(VolumeJobs::isTransient, () -> node.volume(volume));
+  }
+
+  private static boolean isTransient(Exception failed) {
+    return failed instanceof Unreachable || (failed instanceof Refusal refusal
+        && (refusal.code() >= 500 || refusal.reason() == Reason.TOO_MANY_REQUESTS));
   }
 
   private CleanupPlan plan(Optional<PersistentVolume> volume) {
@@ -153,28 +156,27 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   }
 
   private void cleanUp(String volume) throws IOException, InterruptedException {
-    try (var _ = locks.take(Set.of(volume))) {
+    try (var _ = locks.lockAll(Set.of(volume))) {
       transfers.cleanUp(volume, plan(read(volume)));
     }
   }
 
-  private void clean() {
-    try {
-      for (var next = cleanups.take(); next.isPresent(); next = cleanups.take()) {
-        var volume = next.get();
-        try {
-          cleanUpIfNeeded(volume);
-          cleanups.forget(volume);
-        } catch (IOException | RuntimeException failed) {
-          LOG.warn("Failed to clean up after a transfer of volume {}; will retry: {}", volume, failed.getMessage());
-          cleanups.addAfterFailure(volume);
-        } finally {
-          cleanups.done(volume);
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  private Next cleanUpNext() throws InterruptedException {
+    var next = cleanups.take();
+    if (next.isEmpty()) {
+      return Next.done();
     }
+    var volume = next.get();
+    try {
+      cleanUpIfNeeded(volume);
+      cleanups.forget(volume);
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("Failed to clean up after a transfer of volume {}; will retry: {}", volume, failed.getMessage());
+      cleanups.addAfterFailure(volume);
+    } finally {
+      cleanups.done(volume);
+    }
+    return Next.now();
   }
 
   /** Looks before it takes the lock, which a backup can hold for hours. */
@@ -202,6 +204,6 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   public void close() {
     cleanups.close();
     table.cancelAll();
-    Worker.stop(cleaner);
+    cleaner.close();
   }
 }

@@ -3,6 +3,9 @@ package dev.keelson.agent.volume.local;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.volume.home.Homes;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
@@ -31,7 +34,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches claims and volumes, and creates and deletes those of this node. */
+/**
+ * Watches claims and volumes, and creates and deletes those of this node. Any thread. The workers "local-volumes" share
+ * one queue, which gives an object to only one of them at a time.
+ */
 public final class LocalVolumes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
 
@@ -45,7 +51,7 @@ public final class LocalVolumes implements AutoCloseable {
   private final WorkQueue<Task> due;
   private final TypedInformer<PersistentVolumeClaim> claims;
   private final TypedInformer<PersistentVolume> volumes;
-  private final List<Thread> workers;
+  private final List<Worker> workers;
 
   /** Volumes that a user has deleted, until it is known whether their data must be deleted too. */
   private final Map<ObjectKey, PersistentVolume> gone = new ConcurrentHashMap<>();
@@ -63,7 +69,7 @@ public final class LocalVolumes implements AutoCloseable {
     due.add(roomReport);
     claims = follow(reader, PersistentVolumeClaim.TYPE, random);
     volumes = follow(reader, PersistentVolume.TYPE, random);
-    workers = Stream.generate(() -> Thread.ofVirtual().name("local-volumes").start(this::work)).limit(WORKERS).toList();
+    workers = Stream.generate(() -> Workers.SYSTEM.named("local-volumes").start(this::runNext)).limit(WORKERS).toList();
   }
 
   private <T extends ApiObject> TypedInformer<T> follow(ApiClient reader, ObjectType<T> type, RandomGenerator random) {
@@ -95,14 +101,13 @@ public final class LocalVolumes implements AutoCloseable {
     var _ = volumes.listen(listener);
   }
 
-  private void work() {
-    try {
-      for (var task = due.take(); task.isPresent(); task = due.take()) {
-        run(task.get());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next runNext() throws InterruptedException {
+    var task = due.take();
+    if (task.isEmpty()) {
+      return Next.done();
     }
+    run(task.get());
+    return Next.now();
   }
 
   private void reportRoom() throws InterruptedException {
@@ -161,7 +166,7 @@ public final class LocalVolumes implements AutoCloseable {
   @Override
   public void close() {
     due.close();
-    workers.forEach(Thread::interrupt);
+    workers.forEach(Worker::cancel);
     claims.close();
     volumes.close();
   }

@@ -2,8 +2,10 @@ package dev.keelson.agent.volume.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.volume.backup.SnapshotLost;
+import dev.keelson.base.worker.SteppedWorkers;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
@@ -11,6 +13,7 @@ import dev.keelson.orchestrator.volume.data.Loss;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 final class JobTableTest {
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
   private final AtomicInteger runs = new AtomicInteger();
+  private final SteppedWorkers workers = new SteppedWorkers();
 
   private static Job job(String id) {
     return new Job(id, Job.Kind.BACKUP, "", List.of(), Repository.NONE, Peer.NONE);
@@ -36,7 +40,7 @@ final class JobTableTest {
 
   @Test
   void a_result_is_kept_while_it_is_polled_and_memory_is_bounded() throws Exception {
-    var table = new JobTable((_, _) -> Map.of("run", Integer.toString(runs.incrementAndGet())), now::get);
+    var table = new JobTable((_, _) -> Map.of("run", Integer.toString(runs.incrementAndGet())), now::get, workers);
     var polled = await(table, "polled");
     var forgotten = await(table, "forgotten");
     for (int i = 0; i < JobTable.JOBS_MAX; i++) {
@@ -50,7 +54,7 @@ final class JobTableTest {
   void a_failed_job_can_be_repeated() throws Exception {
     var table = new JobTable((_, _) -> {
       throw new IOException("attempt " + runs.incrementAndGet());
-    }, now::get);
+    }, now::get, workers);
     assertEquals("attempt 1", await(table, "a").message());
     assertEquals("attempt 2", await(table, "a").message());
   }
@@ -65,11 +69,13 @@ final class JobTableTest {
       } finally {
         stopped.countDown();
       }
-    }, now::get);
+    }, now::get, workers);
     assertEquals(JobState.State.RUNNING, table.poll(job("a")).state());
     now.set(Instant.EPOCH.plusSeconds(121));
+    workers.advance(Duration.ofSeconds(1));
     stopped.await();
     assertEquals(JobState.State.FAILED, await(table, "a").state());
+    assertTrue(workers.isIdle());
   }
 
   @Test
@@ -77,7 +83,7 @@ final class JobTableTest {
     var loss = new Loss(List.of("s"), "damaged", "1/1");
     var table = new JobTable((_, _) -> {
       throw new SnapshotLost("damaged", loss);
-    }, now::get);
+    }, now::get, workers);
     assertEquals(new JobState(JobState.State.FAILED, "damaged", Map.of(Loss.RESULT, RecordJson.write(loss).toString())),
         await(table, "a"));
   }
