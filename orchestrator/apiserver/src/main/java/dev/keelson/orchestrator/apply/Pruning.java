@@ -28,11 +28,15 @@ final class Pruning {
    */
   private record Version(String apiVersion, StructShape shape, ObjectNode merged, FieldSet present) {
     Version(String apiVersion, StructShape shape, ObjectNode merged) {
-      this(apiVersion, shape, merged, Pruning.named(Extraction.of(merged, shape), FieldType.of(shape)));
+      this(apiVersion, shape, merged, fieldsOf(merged, shape));
     }
 
     FieldSet fieldsOf(ObjectNode object) {
-      return named(Extraction.of(object, shape));
+      return fieldsOf(object, shape);
+    }
+
+    private static FieldSet fieldsOf(ObjectNode object, StructShape shape) {
+      return Pruning.named(Extraction.of(object, shape), FieldType.of(shape));
     }
 
     FieldSet named(FieldSet set) {
@@ -84,7 +88,8 @@ final class Pruning {
       return own.without(dangling);
     }
     // Converting the result back would lose the fields that the former version lacks.
-    var gone = fieldsIn(own, former.merged()).difference(fieldsIn(own, former.without(dangling)));
+    var converted = conversion.convert(List.of(former.merged(), former.without(dangling)), own.apiVersion());
+    var gone = own.fieldsOf(converted.getFirst()).difference(own.fieldsOf(converted.getLast()));
     return own.without(gone.difference(own.named(owned.getOrDefault(own.apiVersion(), FieldSet.EMPTY))));
   }
 
