@@ -3,10 +3,8 @@ package dev.keelson.orchestrator.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -17,34 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The seats of a list are estimated before the request is authorized. */
 final class ListSizesLiveTest {
-  private static final ResourceType DEFINITIONS =
-      new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition");
   private static final ResourceType THINGS = new ResourceType("example.com", "v1", "things", "Thing");
   private static final String SELECTED = "/apis/example.com/v2/things?fieldSelector=colour%3Dred";
-
-  private static String definition(String client) {
-    return """
-        metadata: {name: things.example.com}
-        spec:
-          group: example.com
-          scope: Cluster
-          names: {plural: things, kind: Thing}
-          conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: %s}}
-          versions:
-          - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
-          - {name: v2, served: true, storage: false, selectableFields: [{jsonPath: .colour}],
-             schema: {openAPIV3Schema: {type: object, properties: {colour: {type: string}}}}}
-        """.formatted(client);
-  }
+  private static final String VERSIONS = """
+      - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+      - {name: v2, served: true, storage: false, selectableFields: [{jsonPath: .colour}],
+         schema: {openAPIV3Schema: {type: object, properties: {colour: {type: string}}}}}
+      """;
 
   @Test
   void a_forbidden_list_calls_no_conversion_webhook(@TempDir Path directory) throws Exception {
     try (var api = LiveApi.start(directory); var webhook = new WebhookServer(api)) {
-      api.admin().create(DEFINITIONS, "", Yaml.object(definition(webhook.client("/broken"))));
-      var patience = new Patience();
-      while (!api.admin().read("/apis").toString().contains("example.com/v2")) {
-        assertTrue(patience.lasts(), "never served");
-      }
+      ConvertedThings.define(api, webhook.client("/broken"), VERSIONS);
       api.admin().create(THINGS, "", Yaml.object("{metadata: {name: a}}"));
       assertEquals(1, api.admin().read("/apis/example.com/v1/things").path("items").size(), "fills the cache");
 

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.serving.lifecycle.Closer;
@@ -21,40 +20,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The manager "first" has applied {@code spec.old} in v1, which a webhook converts to {@code spec.new} of v2. */
 final class RenamedFieldLiveTest {
-  private static final ResourceType DEFINITIONS =
-      new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition");
   private static final ObjectKey KEY = ObjectKey.of("a");
+  private static final String VERSIONS = """
+      - {name: v1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, properties:
+          {spec: {type: object, properties: {old: {type: integer}, same: {type: integer}}}}}}}
+      - {name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties:
+          {spec: {type: object, properties: {new: {type: integer}, same: {type: integer},
+            added: {type: integer}}}}}}}
+      """;
 
   private final Closer parts = new Closer();
   private LiveApi api;
   private WebhookServer webhook;
 
-  private static String definition(String client) {
-    return """
-        metadata: {name: things.example.com}
-        spec:
-          group: example.com
-          scope: Cluster
-          names: {plural: things, kind: Thing}
-          conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: %s}}
-          versions:
-          - {name: v1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, properties:
-              {spec: {type: object, properties: {old: {type: integer}, same: {type: integer}}}}}}}
-          - {name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties:
-              {spec: {type: object, properties: {new: {type: integer}, same: {type: integer},
-                added: {type: integer}}}}}}}
-        """.formatted(client);
-  }
-
   @BeforeEach
   void applyInTheOldVersion(@TempDir Path directory) throws Exception {
     api = parts.add(LiveApi.start(directory));
     webhook = parts.add(new WebhookServer(api));
-    api.admin().create(DEFINITIONS, "", Yaml.object(definition(webhook.client("/renaming"))));
-    var patience = new Patience();
-    while (!api.admin().read("/apis").toString().contains("example.com/v2")) {
-      assertTrue(patience.lasts(), "never served");
-    }
+    ConvertedThings.define(api, webhook.client("/renaming"), VERSIONS);
     apply("v1", "first", "{old: 1, same: 1}");
   }
 
