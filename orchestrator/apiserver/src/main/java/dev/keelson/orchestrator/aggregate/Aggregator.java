@@ -26,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -45,8 +44,8 @@ public final class Aggregator {
   private Identity shown;
   private final Map<String, Registration> registrations = new ConcurrentHashMap<>();
 
-  /** Released when a server does not answer a call. */
-  private final Semaphore troubles = new Semaphore(0);
+  /** This is set once, before the server accepts requests. */
+  private Runnable failureListener = () -> { };
 
   /**
    * Without any servers.
@@ -136,9 +135,9 @@ public final class Aggregator {
     }
   }
 
-  /** Released when a server had a problem, so that the check of all servers runs at once. */
-  Semaphore troubles() {
-    return troubles;
+  /** Sets a listener that runs when a server does not respond to a request. It must not block. */
+  void onFailure(Runnable listener) {
+    failureListener = listener;
   }
 
   List<Registration> registrations() {
@@ -180,10 +179,10 @@ public final class Aggregator {
     try {
       registration.relay().pass(call, registration.destinations(lookup, call.http().target()).getFirst());
     } catch (CallFailed nobody) {
-      troubles.release();
+      failureListener.run();
       throw Refusals.unavailable("service unavailable");
     } catch (Refusal silent) {
-      troubles.release();
+      failureListener.run();
       throw silent;
     }
   }

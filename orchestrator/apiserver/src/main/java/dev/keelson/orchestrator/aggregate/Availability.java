@@ -1,6 +1,10 @@
 package dev.keelson.orchestrator.aggregate;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.discovery.AggregatedVersion;
 import dev.keelson.orchestrator.object.Metadata;
@@ -25,9 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Regularly reads discovery from the aggregated servers, and reports in their APIServices whether they respond. One
- * thread does the rounds, and sleeps while there are no such servers; a request may have one of them checked at once.
+ * Regularly reads discovery from the aggregated servers, and reports in their APIServices whether they respond. The
+ * worker "availability" runs the rounds, and is idle while there are no such servers. A request may check one server on
+ * its own thread.
  */
 public final class Availability implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Availability.class);
@@ -57,7 +59,6 @@ public final class Availability implements AutoCloseable {
   private final Aggregator aggregator;
   private final Lookup lookup;
   private final InstantSource clock;
-  private final Semaphore changes;
   private final List<AggregatedVersion> own;
   private final AtomicReference<List<AggregatedVersion>> served;
 
@@ -68,7 +69,7 @@ public final class Availability implements AutoCloseable {
       Comparator.comparing(GroupVersion::toString));
 
   private final AvailabilityMetrics metrics = new AvailabilityMetrics();
-  private final Thread thread;
+  private final Worker worker;
 
   /**
    * What a check has found.
@@ -79,19 +80,19 @@ public final class Availability implements AutoCloseable {
 
   /** @param own what this server has beside its registry, unless another one is registered for it */
   public Availability(Aggregator aggregator, List<AggregatedVersion> own, Lookup lookup, InstantSource clock) {
-    this.changes = aggregator.troubles();
     this.own = List.copyOf(own);
     this.served = new AtomicReference<>(this.own);
     this.aggregator = aggregator;
     this.lookup = lookup;
     this.clock = clock;
-    this.thread = Thread.ofVirtual().name("availability").start(this::run);
+    this.worker = Workers.SYSTEM.named("availability").start(this::round);
+    aggregator.onFailure(worker::wake);
   }
 
   /** Must be called when APIServices have changed. New ones are registered at once, before their first check. */
   public void look() {
     publish();
-    changes.release();
+    worker.wake();
   }
 
   /** Must be called when an APIService's status has changed: another API server may have reached its server first. */
@@ -99,7 +100,7 @@ public final class Availability implements AutoCloseable {
     var spec = service.spec();
     var version = new GroupVersion(spec.group(), spec.version());
     if (service.status().isTrue("Available") && aggregator.has(version) && !isAvailable(version)) {
-      changes.release();
+      worker.wake();
     }
   }
 
@@ -160,20 +161,9 @@ public final class Availability implements AutoCloseable {
     return metrics.families(() -> lookup.list(GROUP, PLURAL, "").stream().map(Metadata::name).toList());
   }
 
-  private void run() {
-    try {
-      while (true) {
-        boolean well = check();
-        if (aggregator.registrations().isEmpty()) {
-          changes.acquire();
-        } else {
-          boolean _ = changes.tryAcquire((well ? ROUND : ROUND_OF_TROUBLE).toMillis(), TimeUnit.MILLISECONDS);
-        }
-        changes.drainPermits();
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next round() {
+    boolean well = check();
+    return aggregator.registrations().isEmpty() ? Next.idle() : Next.after(well ? ROUND : ROUND_OF_TROUBLE);
   }
 
   /** Checks all servers at the same time, so that one that hangs delays no other. Returns whether all are well. */
@@ -182,7 +172,7 @@ public final class Availability implements AutoCloseable {
     described.keySet().removeIf(version -> !aggregator.has(version));
     metrics.retain(aggregator.registrations().stream().map(Registration::name).collect(Collectors.toSet()));
     var well = new AtomicBoolean(true);
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var threads = Threads.executor("availability-check")) {
       aggregator.registrations().forEach(registration -> threads.execute(() -> {
         if (!check(registration)) {
           well.set(false);
@@ -303,6 +293,6 @@ public final class Availability implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

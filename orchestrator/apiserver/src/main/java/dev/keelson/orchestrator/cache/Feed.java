@@ -1,5 +1,10 @@
 package dev.keelson.orchestrator.cache;
 
+import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.cache.entry.Entries;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.query.Selection;
@@ -24,7 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the cache of one resource up to date: lists it once, and then watches it, on a thread of its own.
+ * Keeps the cache of one resource up to date: lists it once, and then watches it. Only its worker "feed" changes the
+ * cache; the methods that are not private are for any thread.
  *
  * <p>A broken watch is continued after the last revision received. If the store has compacted that revision, the
  * resource is listed again and the differences become events. So watchers get no event twice, and for objects that
@@ -51,12 +57,14 @@ final class Feed implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicLong deliveredRevision = new AtomicLong();
   private final InstantSource time;
-  private final Thread thread;
+  private final Worker worker;
 
-  // From here on: owned by the thread.
+  // The worker owns the following fields.
   private final List<CacheEvent> pending = new ArrayList<>();
   private Instant quietUntil = Instant.MIN;
   private boolean contradicted;
+  private boolean isListed;
+  private int attemptsWithoutProgress;
 
   /** @param lasting whether objects are encoded as before this feed, so that earlier watches can resume */
   Feed(ObjectStore store, String prefix, StorePages pages, InstantSource time, CacheTimings cacheTimings,
@@ -68,13 +76,13 @@ final class Feed implements AutoCloseable {
     this.moments = new Moments(time);
     this.cacheTimings = cacheTimings;
     this.lasting = lasting;
-    this.thread = Thread.ofVirtual().name("feed " + prefix).unstarted(this::run);
+    this.worker = Workers.SYSTEM.named("feed").build(this::listAndWatch);
   }
 
   /** Called by the first reader. It runs until the server ends. */
   void start() {
     if (!started.get() && started.compareAndSet(false, true)) {
-      thread.start();
+      worker.start();
     }
   }
 
@@ -130,44 +138,30 @@ final class Feed implements AutoCloseable {
     }
   }
 
-  /** Ends the thread and all watches. */
+  /** Ends the worker and all watches. */
   @Override
   public void close() {
     closed.set(true);
-    thread.interrupt();
+    worker.cancel();
     watchers.all().forEach(WatcherPosition::close);
   }
 
-  private void run() {
-    boolean listed = false;
-    Duration pause = cacheTimings.retryMin();
+  private Next listAndWatch() throws InterruptedException {
+    long before = revision();
     try {
-      while (true) {
-        long before = revision();
-        try {
-          listed = (listed && isConfirmed()) || list();
-          listed = follow();
-        } catch (Refusal transientFailure) {
-          LOG.info("Failed to read {} from the store; will retry: {}", prefix, transientFailure.text());
-          if (transientFailure.reason() == Reason.INTERNAL_ERROR) {
-            present.fail(transientFailure); // a value cannot be decrypted; the store's own errors have other reasons
-          }
-        } catch (RuntimeException broken) {
-          LOG.error("Watch cache of {} failed; listing all objects again", prefix, broken);
-          listed = false;
-        }
-        pause = revision() > before ? cacheTimings.retryMin() : pause;
-        Thread.sleep(pause);
-        pause = longer(pause);
+      isListed = (isListed && isConfirmed()) || list();
+      isListed = follow();
+    } catch (Refusal transientFailure) {
+      LOG.info("Failed to read {} from the store; will retry: {}", prefix, transientFailure.text());
+      if (transientFailure.reason() == Reason.INTERNAL_ERROR) {
+        present.fail(transientFailure); // a value cannot be decrypted; the store's own errors have other reasons
       }
-    } catch (InterruptedException _) {
-      // Closed.
+    } catch (RuntimeException broken) {
+      LOG.error("Watch cache of {} failed; listing all objects again", prefix, broken);
+      isListed = false;
     }
-  }
-
-  private Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(cacheTimings.retryMax()) > 0 ? cacheTimings.retryMax() : twice;
+    attemptsWithoutProgress = revision() > before ? 1 : attemptsWithoutProgress + 1;
+    return Next.after(new Backoff(cacheTimings.retryMin(), cacheTimings.retryMax()).after(attemptsWithoutProgress));
   }
 
   private long revision() {
@@ -202,22 +196,19 @@ final class Feed implements AutoCloseable {
     present.set(next);
     pending.addAll(missed);
     notifyWatchers();
-    Thread.ofVirtual().name("cool " + prefix).start(() -> next.entries().forEach(Entry::cool));
+    Threads.start("cool " + prefix, () -> next.entries().forEach(Entry::cool));
     if (trees.size() >= Limits.TREES_HELD_MIN) {
-      Thread.ofVirtual().name("hold " + prefix).start(() -> hold(trees));
+      hold(trees);
     }
     return true;
   }
 
   /** Authorization and informers want the same trees next, and entries do not keep theirs alive. */
   private static void hold(List<Object> trees) {
-    try {
-      Thread.sleep(Limits.TREES_HELD);
-    } catch (InterruptedException _) {
-      // Then they are parsed again.
-    } finally {
+    Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREES_HELD).start(() -> {
       Reference.reachabilityFence(trees);
-    }
+      return Next.done();
+    });
   }
 
   private void restart(Moment next) {

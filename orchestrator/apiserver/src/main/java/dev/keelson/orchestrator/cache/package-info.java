@@ -3,7 +3,7 @@
  * store.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.cache.WatchCache}; {@link dev.keelson.orchestrator.cache.Feed} keeps it
- * up to date. Only the thread of {@code Feed} makes changes; readers use immutable {@link
+ * up to date. Only the worker of {@code Feed} makes changes; readers use immutable {@link
  * dev.keelson.orchestrator.cache.Moment}s, and watchers read the {@link dev.keelson.orchestrator.cache.EventRing} at
  * their own pace. Threads share the state of three classes: {@code Present}, {@code EventRing} and {@code
  * WatcherPosition}.

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.call;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.authn.BearerToken;
 import dev.keelson.serving.http.BlockingWebSocket;
 import dev.keelson.serving.http.Header;
@@ -33,7 +34,7 @@ public final class TextSocket {
     var protocol = BearerToken.otherProtocols(http).filter(only -> !only.contains(","));
     protocol.ifPresent(only -> all.add(new Header("Sec-WebSocket-Protocol", only)));
     var socket = BlockingWebSocket.accept(http, all);
-    Thread.ofVirtual().name("socket").start(() -> {
+    Threads.start("socket", () -> {
       awaitClose(socket);
       disconnected.run();
     });

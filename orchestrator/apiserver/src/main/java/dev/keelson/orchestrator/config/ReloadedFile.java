@@ -2,6 +2,9 @@ package dev.keelson.orchestrator.config;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.TextFile;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.MetricVector;
 import java.io.IOException;
@@ -13,7 +16,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies a configuration file again when its content changes. An invalid change is logged and has no effect. */
+/**
+ * Applies a configuration file again when its content changes. An invalid change is logged and has no effect. The
+ * worker "config-reload" owns the mutable fields, and calls the loader.
+ */
 public final class ReloadedFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReloadedFile.class);
   /** Polling also notices a replaced symlink, and works on every file system. */
@@ -26,7 +32,7 @@ public final class ReloadedFile implements AutoCloseable {
   private final InstantSource clock;
   private final MetricVector reloads;
   private final MetricVector reloadTimes;
-  private final Thread thread = Thread.ofVirtual().name("config-reload").unstarted(this::run);
+  private final Worker worker = Workers.SYSTEM.named("config-reload").firstAfter(PERIOD).build(this::poll);
   private String seen;
   private String problem = "";
   private Instant retryAt = Instant.MIN;
@@ -55,7 +61,7 @@ public final class ReloadedFile implements AutoCloseable {
   }
 
   public ReloadedFile start() {
-    thread.start();
+    worker.start();
     return this;
   }
 
@@ -63,15 +69,9 @@ public final class ReloadedFile implements AutoCloseable {
     return List.of(reloads.family(), reloadTimes.family());
   }
 
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(PERIOD);
-        check();
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  private Next poll() {
+    check();
+    return Next.after(PERIOD);
   }
 
   private void check() {
@@ -102,6 +102,6 @@ public final class ReloadedFile implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.encryption;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +11,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies changes of the configuration file. After a failure, the configuration in use stays. One thread. */
+/** The worker "encryption-config" applies changes of the file. After a failure, the configuration in use stays. */
 public final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
@@ -30,17 +32,9 @@ public final class ConfigReload {
 
   /** Closing the result stops it. */
   public AutoCloseable start() {
-    return Thread.ofVirtual().name("encryption-config").start(this::run)::interrupt;
-  }
-
-  private void run() {
-    try {
-      for (var pause = PERIOD; ; pause = reload() ? PERIOD : PERIOD_AFTER_FAILURE) {
-        Thread.sleep(pause);
-      }
-    } catch (InterruptedException _) {
-      // Closed.
-    }
+    var worker = Workers.SYSTEM.named("encryption-config").firstAfter(PERIOD).retryAfter(PERIOD_AFTER_FAILURE)
+        .start(() -> reload() ? Next.after(PERIOD) : Next.retry());
+    return worker::cancel;
   }
 
   /** Returns whether the file is in use now. */

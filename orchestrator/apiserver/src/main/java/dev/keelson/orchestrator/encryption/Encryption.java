@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.encryption;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Worker;
 import dev.keelson.orchestrator.encryption.EncryptionConfig.Spec;
 import dev.keelson.orchestrator.history.HistoryRewrite;
 import dev.keelson.orchestrator.registry.ProtobufValues;
@@ -34,7 +35,7 @@ public final class Encryption implements AutoCloseable {
   private final EncryptionMetrics metrics;
   private final TransformedStore decrypted;
   private volatile Providers current;
-  private volatile @Nullable Thread rewriting;
+  private volatile @Nullable Worker rewriting;
 
   public Encryption(ObjectStore raw, InstantSource clock) {
     this.raw = raw;
@@ -104,12 +105,12 @@ public final class Encryption implements AutoCloseable {
   public synchronized void rewriteHistory() {
     stopRewriting();
     if (!current.config().providers().isEmpty()) {
-      rewriting = Thread.ofVirtual().name("history-rewrite").start(() -> HistoryRewrite.untilDone(decrypted));
+      rewriting = HistoryRewrite.start(decrypted);
     }
   }
 
   private void stopRewriting() {
-    Optional.ofNullable(rewriting).ifPresent(Thread::interrupt);
+    Optional.ofNullable(rewriting).ifPresent(Worker::cancel);
   }
 
   EncryptionMetrics metrics() {

@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.encryption;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.Uuids;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.kms.Envelope;
@@ -28,6 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The provider kms, with kube-apiserver's periods. The plugin encrypts one random seed for each of its key IDs; each
  * value has its own key, derived from the seed. So writes never call the plugin, and reads call it once for each seed.
+ *
+ * <p>Any thread may use it, and the worker "kms" checks the plugin regularly. The monitor guards {@code health}.
  */
 final class KmsProvider implements Provider, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(KmsProvider.class);
@@ -50,9 +55,9 @@ final class KmsProvider implements Provider, AutoCloseable {
   private final InstantSource clock;
   private final SecureRandom random;
   private final Map<WrappedKey, Seed> cache = new ConcurrentHashMap<>();
-  private final Thread poller;
+  private final Worker poller;
   private volatile @Nullable Seed writing;
-  private volatile Health health = new Health(Instant.MIN, Optional.empty());
+  private Health health = new Health(Instant.MIN, Optional.empty());
 
   private static final class Seed {
     private final WrappedKey wrapped;
@@ -75,8 +80,7 @@ final class KmsProvider implements Provider, AutoCloseable {
     this.clock = clock;
     this.random = random;
     this.plugin = new KmsPlugin(spec.socket(), spec.timeout(), method -> metrics.kmsCall(spec.name(), method));
-    var _ = problem();
-    this.poller = Thread.ofVirtual().name("kms " + spec.name()).start(this::poll);
+    this.poller = Workers.SYSTEM.named("kms").firstAfter(poll()).start(() -> Next.after(poll()));
   }
 
   @Override
@@ -181,15 +185,9 @@ final class KmsProvider implements Provider, AutoCloseable {
     LOG.info("Using a new seed for the current key of the KMS plugin \"{}\"", spec.name());
   }
 
-  private void poll() {
-    try {
-      while (true) {
-        Thread.sleep(health.problem().isEmpty() ? POLL_HEALTHY : POLL_FAILING);
-        var _ = problem();
-      }
-    } catch (InterruptedException _) {
-      // Closed.
-    }
+  /** Checks the plugin, and returns the delay before the next check. */
+  private Duration poll() {
+    return problem().isEmpty() ? POLL_HEALTHY : POLL_FAILING;
   }
 
   private String describe(IOException failed) {
@@ -224,7 +222,7 @@ final class KmsProvider implements Provider, AutoCloseable {
 
   @Override
   public void close() {
-    poller.interrupt();
+    poller.cancel();
     plugin.close();
   }
 }

@@ -1,19 +1,14 @@
 package dev.keelson.orchestrator.flow;
 
 import dev.keelson.base.time.SystemTime;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
+import java.time.Duration;
 
-/** A timer on the system's clock. Its thread starts with the first task. */
+/** A timer on the system's clock. The worker "flow-control" runs the tasks, and starts with the first one. */
 public final class TimerThread implements Time, AutoCloseable {
   private final long origin = SystemTime.CLOCK.monotonicNanos();
-  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-      1, Thread.ofPlatform().daemon().name("flow control").factory(), new ThreadPoolExecutor.DiscardPolicy());
-
-  public TimerThread() {
-    timer.setRemoveOnCancelPolicy(true);
-  }
+  private final Worker worker = Workers.SYSTEM.named("flow-control").onPlatformThread().build();
 
   @Override
   public long nanos() {
@@ -22,12 +17,13 @@ public final class TimerThread implements Time, AutoCloseable {
 
   @Override
   public Runnable after(long nanos, Runnable task) {
-    var scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
-    return () -> scheduled.cancel(false);
+    worker.start();
+    var timer = worker.after(Duration.ofNanos(nanos), task::run);
+    return timer::cancel;
   }
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    worker.cancel();
   }
 }

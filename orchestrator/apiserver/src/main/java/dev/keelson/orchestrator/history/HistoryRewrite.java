@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.history;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
@@ -19,20 +22,17 @@ public final class HistoryRewrite {
 
   private HistoryRewrite() {}
 
-  /** Repeats {@link #all} until it succeeds, or the thread is interrupted. */
-  public static void untilDone(ObjectStore store) {
-    try {
-      for (; ; Thread.sleep(RETRY_PAUSE)) {
-        try {
-          all(store);
-          return;
-        } catch (Refusal refusal) {
-          LOG.info("Failed to encrypt the history of objects with the current key; will retry: {}", refusal.text());
-        }
+  /** Starts a worker that repeats {@link #all} until it succeeds. */
+  public static Worker start(ObjectStore store) {
+    return Workers.SYSTEM.named("history-rewrite").retryAfter(RETRY_PAUSE).start(() -> {
+      try {
+        all(store);
+        return Next.done();
+      } catch (Refusal refusal) {
+        LOG.info("Failed to encrypt the history of objects with the current key; will retry: {}", refusal.text());
+        return Next.retry();
       }
-    } catch (InterruptedException _) {
-      // Closed.
-    }
+    });
   }
 
   /** Rewrites all entries, through a store that decrypts. */

@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.history;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import java.time.Duration;
@@ -8,15 +11,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the oldest entries of the history. Every server does so; they need no coordination, because deleting a range
- * twice does no harm. A round reads only the records that are new since the last one.
+ * twice does no harm. A round reads only the records that are new since the last one. The worker
+ * "history-trimmer" runs the rounds.
  */
 public final class Trimmer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Trimmer.class);
@@ -45,11 +47,11 @@ public final class Trimmer implements AutoCloseable {
   private final AtomicLong addedBytes = new AtomicLong();
   /** The time before which changes are missing, until the store knows it; otherwise 0. */
   private final AtomicLong incompleteBefore = new AtomicLong();
-  private final Semaphore due = new Semaphore(0);
-  private final Thread thread = Thread.ofVirtual().name("history-trimmer").unstarted(this::run);
+  private final Worker worker =
+      Workers.SYSTEM.named("history-trimmer").firstAfter(INTERVAL).retryAfter(INTERVAL).build(this::trim);
   private volatile long warnedMillis;
 
-  // From here on: owned by the thread.
+  // The worker owns the following fields.
   private final NavigableMap<Long, Long> bytesBySecond = new TreeMap<>();
   private long countedToSecond;
   private Instant nextRecount = Instant.EPOCH;
@@ -69,7 +71,7 @@ public final class Trimmer implements AutoCloseable {
     } catch (Refusal refusal) {
       LOG.info("Failed to start the history of objects; will retry: {}", refusal.text());
     }
-    thread.start();
+    worker.start();
   }
 
   /** Changes before this time are missing, although the store may not say so yet. Any thread. */
@@ -79,9 +81,9 @@ public final class Trimmer implements AutoCloseable {
 
   /** Any thread. */
   void added(HistoryKey key) {
-    if (addedBytes.addAndGet(size(key)) > bytesMax() / SLACK_DIVISOR && due.availablePermits() == 0) {
+    if (addedBytes.addAndGet(size(key)) > bytesMax() / SLACK_DIVISOR) {
       addedBytes.set(0);
-      due.release();
+      worker.wake();
     }
   }
 
@@ -198,24 +200,18 @@ public final class Trimmer implements AutoCloseable {
   }
 
   /** With the history off, one round deletes what is left of it. */
-  private void run() {
+  private Next trim() {
     try {
-      for (boolean done = false; !done; ) {
-        var _ = due.tryAcquire(INTERVAL.toSeconds(), TimeUnit.SECONDS);
-        try {
-          round();
-          done = !settings.isOn();
-        } catch (Refusal refusal) {
-          LOG.info("Failed to trim the history of objects; will retry: {}", refusal.text());
-        }
-      }
-    } catch (InterruptedException _) {
-      // Closed.
+      round();
+      return settings.isOn() ? Next.after(INTERVAL) : Next.done();
+    } catch (Refusal refusal) {
+      LOG.info("Failed to trim the history of objects; will retry: {}", refusal.text());
+      return Next.retry();
     }
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.measure;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.stats.v1alpha1.Summary;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,13 +68,9 @@ public final class NodeSummaries {
   Map<String, Sample> of(Collection<String> nodes) {
     known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
     silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
-    var asked = new HashMap<String, FutureTask<Sample>>();
+    var asked = new HashMap<String, Future<Sample>>();
     for (var node : nodes) {
-      asked.computeIfAbsent(node, _ -> {
-        var task = new FutureTask<>(() -> summary(node));
-        Thread.ofVirtual().name("metrics of " + node).start(task);
-        return task;
-      });
+      var _ = asked.computeIfAbsent(node, _ -> Threads.submit("metrics of " + node, () -> summary(node)));
     }
     var all = new HashMap<String, Sample>();
     asked.forEach((node, task) -> {

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
@@ -48,15 +50,11 @@ public final class BackendConnection implements AutoCloseable {
 
   /** Closes this connection after {@code limit}, unless the watchdog is closed first. */
   Watchdog within(Duration limit) {
-    var thread = Thread.ofVirtual().name("watchdog").start(() -> {
-      try {
-        Thread.sleep(limit);
-        close();
-      } catch (InterruptedException inTime) {
-        Thread.currentThread().interrupt();
-      }
+    var worker = Workers.SYSTEM.named("watchdog").firstAfter(limit).start(() -> {
+      close();
+      return Next.done();
     });
-    return thread::interrupt;
+    return worker::cancel;
   }
 
   /** A pending timeout; closing it cancels the timeout. */

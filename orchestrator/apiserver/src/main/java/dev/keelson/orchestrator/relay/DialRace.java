@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -59,7 +60,7 @@ final class DialRace {
   /** The result completes only if the attempt fails. */
   private CompletableFuture<IOException> start(Attempt attempt, boolean tunneled) {
     var failure = new CompletableFuture<IOException>();
-    threads.add(Thread.ofVirtual().name("dial").start(() -> {
+    threads.add(Threads.start("dial", () -> {
       try {
         var socket = attempt.connect();
         if (!winner.complete(new Winner(socket, tunneled))) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.relay;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.client.tunnel.TunnelProtocol;
 import dev.keelson.orchestrator.status.Refusals;
@@ -78,7 +79,7 @@ public final class NodeTunnels {
     var node = authorize(call);
     var control = new TunnelControl(call.upgrade(TunnelProtocol.UPGRADE));
     add(node, control, call.http().remoteAddress().getAddress());
-    Thread.ofVirtual().name("tunnel of " + node).start(() -> {
+    Threads.start("tunnel of " + node, () -> {
       try {
         control.run(TunnelProtocol.PING_INTERVAL, () -> registered.test(node));
       } finally {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.relay;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.authn.BearerToken;
@@ -197,7 +198,7 @@ public final class Relay {
 
   private static void pipe(Tunnel tunnel, BackendConnection backend) {
     try (tunnel) {
-      var forth = Thread.ofVirtual().name("relay").start(() -> {
+      var forth = Threads.start("relay", () -> {
         copy(tunnel.input(), backend.output());
         backend.close();
       });

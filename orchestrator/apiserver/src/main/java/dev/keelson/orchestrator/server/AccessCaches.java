@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
@@ -8,6 +11,7 @@ import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +25,8 @@ import java.util.stream.Stream;
  */
 final class AccessCaches {
   private static final long AGE_MILLIS_MAX = 1_000;
-  private static final long WAIT_MILLIS_MAX = 10_000;
+  private static final Wait FOR_ROLES =
+      Wait.atMost(Duration.ofSeconds(10)).backingOff(new Backoff(Duration.ofNanos(500_000), Duration.ofMillis(100)));
 
   private final ObjectStore store;
   private final ResourceCatalog catalog;
@@ -75,7 +80,7 @@ final class AccessCaches {
     if (!isYoungerThan(AGE_MILLIS_MAX)) {
       confirm();
     } else if (!isYoungerThan(AGE_MILLIS_MAX / 2) && renewing.compareAndSet(false, true)) {
-      Thread.ofVirtual().name("confirm roles").start(this::renew);
+      Threads.start("confirm roles", this::renew);
     }
   }
 
@@ -99,29 +104,30 @@ final class AccessCaches {
     long requested = clock.millis();
     long revision = store.currentRevision();
     tokens.forEach(cache -> cache.requestProgress(revision));
-    // Polls, because the store drops a request for progress while the watch is behind.
-    long waited = 0;
-    while (!roles.stream().allMatch(follower -> follower.hasApplied(revision))) {
-      if (waited >= WAIT_MILLIS_MAX) {
-        throw Refusals.tooManyRequests("this server's RBAC cache is behind the store; try again", 1);
-      }
-      roles.forEach(follower -> follower.requestProgress(revision));
-      long millis = Math.clamp(waited, 1, 100);
-      pause(millis);
-      waited += millis;
-    }
+    awaitApplied(revision);
     if (!isYoungerThan(AGE_MILLIS_MAX)) {
       caughtUpTo.accumulateAndGet(revision, Math::max);
     }
     confirmedMillis = requested;
   }
 
-  private static void pause(long millis) {
+  /** Polls, because the store drops a request for progress while the watch is behind. */
+  private void awaitApplied(long revision) {
     try {
-      Thread.sleep(millis);
+      if (!FOR_ROLES.until(() -> checkOrRequestProgress(revision))) {
+        throw Refusals.tooManyRequests("this server's RBAC cache is behind the store; try again", 1);
+      }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw Refusals.timeout("Timeout: the request was canceled", 0);
     }
+  }
+
+  private boolean checkOrRequestProgress(long revision) {
+    boolean applied = roles.stream().allMatch(follower -> follower.hasApplied(revision));
+    if (!applied) {
+      roles.forEach(follower -> follower.requestProgress(revision));
+    }
+    return applied;
   }
 }

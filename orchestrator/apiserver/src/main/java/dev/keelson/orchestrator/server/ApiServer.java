@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.orchestrator.admission.webhook.Webhooks;
 import dev.keelson.orchestrator.authz.Access;
@@ -30,7 +31,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -86,7 +86,7 @@ public final class ApiServer implements AutoCloseable {
 
   private static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock,
       RandomGenerator identities, Closer parts) throws IOException {
-    var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
+    var threads = Threads.executor("request");
     parts.add(threads::shutdownNow);
     var serving = keys.serving();
     var tls = Tls.of(serving.key(), serving.chain(), keys.callerAuthorities());

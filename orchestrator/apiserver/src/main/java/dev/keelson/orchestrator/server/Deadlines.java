@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.server;
 
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.GoSyntaxException;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
 import java.time.Duration;
@@ -11,13 +12,16 @@ import java.util.concurrent.TimeUnit;
 /**
  * Rejects requests that take too long (apiserver's WithTimeoutForNonLongRunningRequests). Their result is then unknown:
  * the write may have been stored. A response that has started may take longer, as long as its client reads.
+ *
+ * <p>The thread "deadlines" rings the alarms. It is not a worker, because each new timer wakes a worker, and every
+ * request sets one.
  */
 final class Deadlines implements AutoCloseable {
   /** kube-apiserver's {@code --request-timeout}; a client may only ask for less. */
   static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("deadlines").factory());
+      new ScheduledThreadPoolExecutor(1, Threads.platformFactory("deadlines"));
 
   Deadlines() {
     timer.setRemoveOnCancelPolicy(true);

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.user.User;
@@ -65,7 +66,7 @@ final class LocalTransport implements Transport {
   public Flow open(Request request) {
     var pipe = new LocalPipe();
     var call = new LocalCall(request, program, pipe);
-    Thread.ofVirtual().name("local " + request.target()).start(() -> handler.serve(call, user));
+    Threads.start("local " + request.target(), () -> handler.serve(call, user));
     try {
       return new Flow(call.status().get(), pipe, call.changes());
     } catch (InterruptedException ending) {

@@ -1,7 +1,9 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
+import java.util.ArrayList;
 
 /**
  * Retries steps that several servers execute at the same time when a cluster starts. The later one may find unfinished
@@ -13,27 +15,25 @@ final class StartRetries {
 
   private StartRetries() {}
 
-  /** Runs it until it is not refused; at last the refusal is the answer. */
-  static void run(Runnable start) {
-    for (int tried = 1; ; tried++) {
-      try {
-        start.run();
-        return;
-      } catch (Refusal refusal) {
-        if (tried == TRIES_MAX || !pause()) {
-          throw refusal;
-        }
-      }
-    }
-  }
-
-  private static boolean pause() {
+  /** Repeats a step while it is refused. Throws the last refusal if the attempts run out, or on an interrupt. */
+  static void run(Runnable step) {
+    var refusals = new ArrayList<Refusal>();
     try {
-      Thread.sleep(PAUSE);
-      return true;
+      var _ = Wait.forever().every(PAUSE).until(() -> {
+        try {
+          step.run();
+          return true;
+        } catch (Refusal refusal) {
+          refusals.add(refusal);
+          if (refusals.size() == TRIES_MAX) {
+            throw refusal;
+          }
+          return false;
+        }
+      });
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
-      return false;
+      throw refusals.getLast();
     }
   }
 }

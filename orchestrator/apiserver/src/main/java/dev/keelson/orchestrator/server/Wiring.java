@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.plugin.DeviceAccess;
 import dev.keelson.orchestrator.admission.plugin.DeviceTaintTimes;
@@ -356,7 +357,7 @@ final class Wiring {
     follow(RbacKind.GROUP, RbacKind.CLUSTER_ROLE.plural(), new RoleAggregation(clusterRoles));
     var address = settings.advertised().replaceFirst(":\\d+$", "");
     announcer.use(new ServerEndpoints(objects, new StoredPresence(store), address, port));
-    parts.add(Compactor.start(store, Compactor.INTERVAL));
+    parts.add(Compactor.start(store, Workers.SYSTEM));
     parts.add(new Housekeeping(first, serviceCidr, allocator,
         new LocalServices(catalog, lookup, new SystemFields(clock, random)), lookup, clock,
         settings.reservesDnsAddress()));

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.authn.Credential;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
@@ -76,7 +77,7 @@ final class Sessions {
   private CompletableFuture<Boolean> startLookup(Handle handle) {
     acquire(knownLookups);
     var result = new CompletableFuture<Boolean>();
-    Thread.ofVirtual().name("console-session").start(() -> {
+    Threads.start("console-session", () -> {
       try {
         result.complete(lookUp(handle));
       } catch (RuntimeException outage) {

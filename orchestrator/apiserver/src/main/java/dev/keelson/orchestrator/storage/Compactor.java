@@ -1,5 +1,8 @@
 package dev.keelson.orchestrator.storage;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,7 +14,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All API servers of a cluster do this, including kube-apiservers, and coordinate through a key in the store. The
  * first one to change the key compacts to the revision of one interval before; the others wait for the next interval
- * (apiserver's storage/etcd3/compact.go).
+ * (apiserver's storage/etcd3/compact.go). The worker "api-compactor" runs the rounds.
  */
 public final class Compactor implements AutoCloseable {
   /** As kube-apiserver's {@code --etcd-compaction-interval}. */
@@ -22,26 +25,26 @@ public final class Compactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
   private final ObjectStore store;
-  private final Thread thread;
+  private final Worker worker;
 
-  // From here on: owned by the thread.
+  // The worker owns the following fields.
   private long keyRevision;
   private long target;
 
-  private Compactor(ObjectStore store, Duration interval) {
+  private Compactor(ObjectStore store, Workers workers) {
     this.store = store;
-    this.thread = Thread.ofVirtual().name("compactor").unstarted(() -> run(interval));
+    this.worker = workers.named("api-compactor").firstAfter(INTERVAL).retryAfter(INTERVAL).build(this::compact);
   }
 
-  public static Compactor start(ObjectStore store, Duration interval) {
-    var compactor = new Compactor(store, interval);
-    compactor.thread.start();
+  public static Compactor start(ObjectStore store, Workers workers) {
+    var compactor = new Compactor(store, workers);
+    compactor.worker.start();
     return compactor;
   }
 
-  /** A compactor without a thread; the caller runs each round. */
+  /** Returns a compactor whose worker does not start; the caller runs each round. */
   static Compactor byHand(ObjectStore store) {
-    return new Compactor(store, INTERVAL);
+    return new Compactor(store, Workers.SYSTEM);
   }
 
   void round() {
@@ -63,21 +66,15 @@ public final class Compactor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 
-  private void run(Duration interval) {
+  private Next compact() {
     try {
-      while (true) {
-        Thread.sleep(interval);
-        try {
-          round();
-        } catch (Refusal transientFailure) {
-          LOG.info("Failed to compact the store's history; will retry: {}", transientFailure.text());
-        }
-      }
-    } catch (InterruptedException _) {
-      // Closed.
+      round();
+    } catch (Refusal transientFailure) {
+      LOG.info("Failed to compact the store's history; will retry: {}", transientFailure.text());
     }
+    return Next.after(INTERVAL);
   }
 }

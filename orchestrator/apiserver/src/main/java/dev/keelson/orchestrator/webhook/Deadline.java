@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.webhook;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -25,7 +26,7 @@ final class Deadline {
   static <T> T within(Duration limit, Call<T> call)
       throws IOException, GeneralSecurityException, CallFailed, TimeoutException {
     var task = new FutureTask<>(call::run);
-    var thread = Thread.ofVirtual().name("webhook").start(task);
+    var thread = Threads.start("webhook", task);
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {

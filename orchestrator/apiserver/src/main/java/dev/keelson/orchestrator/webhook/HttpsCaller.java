@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.GoDialer;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import dev.keelson.orchestrator.webhook.IdleConnections.Peer;
@@ -30,9 +33,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
@@ -53,6 +54,8 @@ public final class HttpsCaller implements Caller {
 
   /** Short, because a call on a connection that a firewall has forgotten would wait for its whole timeout. */
   private static final Duration IDLE_TIME = Duration.ofSeconds(10);
+  /** Closes the idle connections of all callers, also after their server has stopped. */
+  private static final Worker IDLE_TIMERS = Workers.SYSTEM.named("idle-webhook-connections").start(Next::idle);
 
   private static final List<Header> HEADERS = List.of(new Header("Content-Type", "application/json"),
       new Header("Accept", "application/json"), new Header("User-Agent", "kube-apiserver-admission"));
@@ -60,8 +63,7 @@ public final class HttpsCaller implements Caller {
   private final Lookup lookup;
   private final RandomGenerator random;
   private final Map<String, SSLContext> contexts = new ConcurrentHashMap<>();
-  private final IdleConnections idle =
-      new IdleConnections(CompletableFuture.delayedExecutor(IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS));
+  private final IdleConnections idle = new IdleConnections(task -> IDLE_TIMERS.after(IDLE_TIME, task::run));
 
   /** @param random chooses among the endpoints of a service */
   public HttpsCaller(Lookup lookup, RandomGenerator random) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.user.VerifiedCache;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class ResultCache<V> {
     if (other != null) {
       return await(other);
     }
-    Thread.startVirtualThread(() -> {
+    Threads.start("cached result", () -> {
       try {
         var value = compute.get();
         var ttl = lifetime.apply(value);

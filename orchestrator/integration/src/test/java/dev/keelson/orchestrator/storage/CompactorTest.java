@@ -2,8 +2,11 @@ package dev.keelson.orchestrator.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.worker.SteppedWorkers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class CompactorTest {
@@ -36,6 +39,19 @@ class CompactorTest {
     one.round();
     assertInstanceOf(PageAnswer.Page.class, at(between));
     assertEquals(String.valueOf(key), text(store.get(Compactor.KEY).object().orElseThrow()));
+  }
+
+  @Test
+  void the_worker_runs_one_round_in_each_interval_until_it_is_closed() {
+    var workers = new SteppedWorkers();
+    long first = put();
+    try (var _ = Compactor.start(store, workers)) {
+      workers.advance(Compactor.INTERVAL.multipliedBy(2).minusSeconds(1));
+      assertInstanceOf(PageAnswer.Page.class, at(first));
+      workers.advance(Duration.ofSeconds(1));
+      assertInstanceOf(PageAnswer.Compacted.class, at(first));
+    }
+    assertTrue(workers.isIdle());
   }
 
   private long put() {

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.admission.plugin;
 
+import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
@@ -13,6 +15,7 @@ import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import dev.keelson.orchestrator.value.Names;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Checks that the service account of a pod exists, and mounts its token. */
 final class ServiceAccounts implements Mutator, Checker {
@@ -23,7 +26,8 @@ final class ServiceAccounts implements Mutator, Checker {
    * A new namespace gets its default account a moment after its creation. Like Kubernetes, a request for a pod waits
    * for that: the delay doubles each time, 1.3 s in total.
    */
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+  private static final Wait FOR_ACCOUNT =
+      Wait.forever().backingOff(new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1)));
 
   private static final int PAUSES = 7;
 
@@ -105,21 +109,20 @@ final class ServiceAccounts implements Mutator, Checker {
 
   private ServiceAccount account(Review review, String name) {
     var namespace = review.subject().namespace();
-    var account = lookup.sureView(ServiceAccount.TYPE, namespace, name);
     int pauses = name.equals(DEFAULT) ? PAUSES : 0;
-    for (int i = 0; i < pauses && account.isEmpty() && pause(FIRST_PAUSE.multipliedBy(1L << i)); i++) {
-      account = lookup.read(ServiceAccount.TYPE, namespace, name);
-    }
-    return account.orElseThrow(() -> missing(review, namespace, name));
-  }
-
-  private static boolean pause(Duration duration) {
+    var misses = new AtomicInteger();
     try {
-      Thread.sleep(duration);
-      return true;
+      return FOR_ACCOUNT.<ServiceAccount, RuntimeException>untilPresent(() -> {
+        var account = misses.get() == 0
+            ? lookup.sureView(ServiceAccount.TYPE, namespace, name) : lookup.read(ServiceAccount.TYPE, namespace, name);
+        if (account.isEmpty() && misses.incrementAndGet() > pauses) {
+          throw missing(review, namespace, name);
+        }
+        return account;
+      }).orElseThrow();
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
-      return false;
+      throw missing(review, namespace, name);
     }
   }
 

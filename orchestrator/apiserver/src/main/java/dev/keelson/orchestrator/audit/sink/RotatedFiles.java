@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +16,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
@@ -26,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The earlier files of a log, named as kube-apiserver names them: {@code audit-2026-01-31T23-59-59.999.log}. A thread
- * of their own compresses and deletes them, so that events need not wait.
+ * The earlier files of a log, named as kube-apiserver names them: {@code audit-2026-01-31T23-59-59.999.log}. The
+ * worker "audit-rotation" compresses and deletes them, so that events need not wait.
  */
 final class RotatedFiles implements AutoCloseable {
   static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
@@ -41,8 +43,7 @@ final class RotatedFiles implements AutoCloseable {
   private final String extension;
   private final LogSettings settings;
   private final InstantSource clock;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("audit-rotation").factory());
+  private final Worker worker = Workers.SYSTEM.named("audit-rotation").onPlatformThread().start(Next::idle);
 
   RotatedFiles(Path log, LogSettings settings, InstantSource clock) {
     var name = log.getFileName().toString();
@@ -63,7 +64,7 @@ final class RotatedFiles implements AutoCloseable {
   }
 
   void tidyLater() {
-    thread.execute(() -> {
+    worker.post(() -> {
       try {
         tidy();
       } catch (IOException failed) {
@@ -119,6 +120,12 @@ final class RotatedFiles implements AutoCloseable {
   /** Waits for the work that has begun. If the process exits first, the next start repeats it. */
   @Override
   public void close() {
-    thread.close();
+    worker.post(worker::cancel);
+    try {
+      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
+    } catch (InterruptedException hurried) {
+      worker.cancel();
+      Thread.currentThread().interrupt();
+    }
   }
 }

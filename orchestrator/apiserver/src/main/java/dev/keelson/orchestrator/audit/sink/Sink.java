@@ -2,6 +2,9 @@ package dev.keelson.orchestrator.audit.sink;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.audit.sink.EventQueue.Pending;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Batching;
 import dev.keelson.orchestrator.audit.sink.SinkSettings.Mode;
@@ -21,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes events to a backend. In every mode they go through a queue to one thread, so that a disk that hangs holds no
- * carrier of the requests' virtual threads. In the blocking modes, the request waits for the result.
+ * Passes events to a backend. In every mode they go through a queue to the sink's worker, which owns the backend and
+ * the throttle. It has a platform thread, so that a disk that hangs holds no carrier of the requests' virtual threads.
+ * In the blocking modes, the request waits for the result.
  */
 public final class Sink {
   /** The annotation of an event whose objects were left out. */
@@ -45,7 +49,7 @@ public final class Sink {
   private final LongAdder oversized;
   private final LongAdder failures;
   private final AtomicReference<Instant> warned = new AtomicReference<>(Instant.EPOCH);
-  private final Thread writer;
+  private final Worker writer;
 
   private Sink(Backend backend, SinkSettings settings, AuditMetrics metrics, InstantSource clock) {
     var truncation = settings.truncation();
@@ -59,7 +63,8 @@ public final class Sink {
     this.overflows = metrics.drops("buffered");
     this.oversized = metrics.drops("truncate");
     this.failures = metrics.drops(backend.name());
-    this.writer = Thread.ofPlatform().daemon().name("audit-" + backend.name()).unstarted(this::run);
+    this.writer = Workers.SYSTEM.named("audit-" + backend.name()).onPlatformThread().cleanUp(this::closeBackend)
+        .build(this::writeBatch);
   }
 
   /** Takes over the backend. */
@@ -108,17 +113,24 @@ public final class Sink {
     return smaller.tree();
   }
 
-  private void run() {
-    try (backend) {
-      for (var batch = queue.take(); !batch.isEmpty(); batch = queue.take()) {
-        var _ = queue.pause(throttle.take(clock.instant()));
-        boolean stored = send(batch.stream().map(event -> event.bytes).toList());
-        if (!stored) {
-          failures.add(batch.size());
-        }
-        batch.forEach(event -> event.stored.complete(stored));
-      }
-    } catch (IOException | InterruptedException failed) {
+  private Next writeBatch() throws InterruptedException {
+    var batch = queue.take();
+    if (batch.isEmpty()) {
+      return Next.done();
+    }
+    var _ = queue.pause(throttle.take(clock.instant()));
+    boolean stored = send(batch.stream().map(event -> event.bytes).toList());
+    if (!stored) {
+      failures.add(batch.size());
+    }
+    batch.forEach(event -> event.stored.complete(stored));
+    return Next.now();
+  }
+
+  private void closeBackend() {
+    try {
+      backend.close();
+    } catch (IOException failed) {
       LOG.warn("Failed to close the audit {}: {}", backend.name(), Causes.of(failed));
     }
   }
@@ -157,7 +169,7 @@ public final class Sink {
 
   /** Waits until {@link #flush} is done, or gives up with a warning. */
   public void awaitFlushed(Duration patience) throws InterruptedException {
-    if (!writer.join(patience)) {
+    if (!writer.awaitEnd(patience)) {
       LOG.error("The audit {} did not take the last events before the server stopped", backend.name());
     }
   }

@@ -12,6 +12,9 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import dev.keelson.base.GoQuote;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.webhook.OutageLog;
 import dev.keelson.serving.metrics.MetricVector;
@@ -24,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The signing keys of one issuer. They stay valid while the issuer is down. Any thread. */
+/**
+ * The signing keys of one issuer. They stay valid while the issuer is down. The worker "oidc-keys" fetches them
+ * regularly, and a request does so on its own thread if it meets an unknown key. One fetch runs at a time.
+ */
 final class IssuerKeys implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   /** How long a key that the issuer has withdrawn may still be accepted. */
@@ -39,11 +45,15 @@ final class IssuerKeys implements AutoCloseable {
   private final InstantSource clock;
   private final OutageLog outage;
   private final ReentrantLock fetching = new ReentrantLock();
-  private final Thread thread = Thread.ofVirtual().name("oidc-keys").unstarted(this::run);
-  private volatile List<JWK> keys = List.of();
-  private volatile JsonNode discovered = JSON.missingNode();
-  private volatile String problem = "";
-  private volatile Instant fetched = Instant.EPOCH;
+  private final Worker worker = Workers.SYSTEM.named("oidc-keys").build(this::refreshRegularly);
+  private volatile State state = new State(JSON.missingNode(), List.of(), "", Instant.EPOCH);
+
+  /**
+   * What is known after a fetch.
+   *
+   * @param problem empty if that fetch has succeeded
+   */
+  private record State(JsonNode discovery, List<JWK> keys, String problem, Instant fetched) {}
 
   IssuerKeys(IssuerAddress address, MetricVector fetchTimes, InstantSource clock) {
     this.address = address;
@@ -53,32 +63,30 @@ final class IssuerKeys implements AutoCloseable {
   }
 
   IssuerKeys start() {
-    thread.start();
+    worker.start();
     return this;
   }
 
   /** Throws {@link BadCredentials} unless a key of the issuer has signed the token. May wait for one fetch. */
   void verify(JWSObject token) {
-    var known = keys;
+    var known = state.keys();
     if (known.stream().anyMatch(key -> isSigned(token, key))) {
       return;
     }
-    refresh();
-    if (keys.stream().filter(key -> !known.contains(key)).noneMatch(key -> isSigned(token, key))) {
+    var now = refresh();
+    if (now.keys().stream().filter(key -> !known.contains(key)).noneMatch(key -> isSigned(token, key))) {
       throw new BadCredentials("no key of the issuer matches the token's signature"
-          + (problem.isEmpty() ? "" : ", and fetching its keys failed: " + problem));
+          + (now.problem().isEmpty() ? "" : ", and fetching its keys failed: " + now.problem()));
     }
   }
 
   /** The issuer's discovery document, as last fetched. May wait for one fetch. */
   JsonNode discovery() throws IOException {
-    if (discovered.isMissingNode()) {
-      refresh();
+    var now = state.discovery().isMissingNode() ? refresh() : state;
+    if (now.discovery().isMissingNode()) {
+      throw new IOException("the provider " + address.url() + " is not available: " + now.problem());
     }
-    if (discovered.isMissingNode()) {
-      throw new IOException("the provider " + address.url() + " is not available: " + problem);
-    }
-    return discovered;
+    return now.discovery();
   }
 
   /** Only asymmetric verifiers are used, and they refuse algorithms for other types of keys (RFC 8725, 3.1). */
@@ -95,33 +103,30 @@ final class IssuerKeys implements AutoCloseable {
     }
   }
 
-  private void run() {
-    try {
-      while (true) {
-        refresh();
-        Thread.sleep(problem.isEmpty() ? PERIOD : RETRY);
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  private Next refreshRegularly() {
+    return Next.after(refresh().problem().isEmpty() ? PERIOD : RETRY);
   }
 
   /** Callers that arrive during a fetch share its result. */
-  private void refresh() {
-    var before = fetched;
+  private State refresh() {
+    var before = state.fetched();
     fetching.lock();
     try {
-      if (fetched.equals(before) && Duration.between(before, clock.instant()).abs().compareTo(PAUSE) >= 0) {
-        fetch();
-        fetched = clock.instant();
-        fetchTimes.set((double) fetched.getEpochSecond(), address.hash(), problem.isEmpty() ? "success" : "failure");
+      if (state.fetched().equals(before) && Duration.between(before, clock.instant()).abs().compareTo(PAUSE) >= 0) {
+        state = fetch();
+        fetchTimes.set((double) state.fetched().getEpochSecond(), address.hash(),
+            state.problem().isEmpty() ? "success" : "failure");
       }
+      return state;
     } finally {
       fetching.unlock();
     }
   }
 
-  private void fetch() {
+  private State fetch() {
+    var discovered = state.discovery();
+    var keys = state.keys();
+    var problem = "";
     try {
       var discovery = document(address.discoveryUrl());
       var issuer = discovery.path("issuer").asText("");
@@ -138,16 +143,15 @@ final class IssuerKeys implements AutoCloseable {
       if (keys.isEmpty()) {
         throw new IOException("its key set contains no RSA or EC signing key");
       }
-      problem = "";
       outage.succeeded();
     } catch (IOException | RuntimeException failed) {
-      // No response may end the thread: withdrawn keys would stay valid.
       problem = String.valueOf(failed.getMessage());
       if (!Thread.currentThread().isInterrupted()) {
         outage.failed(problem, keys.isEmpty() ? "its tokens are rejected until a retry succeeds"
             : "its tokens are verified with the cached keys until a retry succeeds");
       }
     }
+    return new State(discovered, keys, problem, clock.instant());
   }
 
   private JsonNode document(String url) throws IOException {
@@ -170,6 +174,6 @@ final class IssuerKeys implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

@@ -1,5 +1,9 @@
 package dev.keelson.orchestrator.server.background;
 
+import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.cache.query.ListQuery;
 import dev.keelson.orchestrator.cache.query.ReadPoint;
 import dev.keelson.orchestrator.cache.query.Selection;
@@ -10,26 +14,22 @@ import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the objects of definitions that are being deleted, and then the definitions. One thread for each. */
+/** Deletes the objects of definitions that are being deleted, and then the definitions. Each has its own worker. */
 public final class Cleanup implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Cleanup.class);
 
-  /** Before the second check: objects without finalizers are deleted by then. */
-  private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-
-  /** Pauses double up to this one while finalizers are still there. */
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+  /** Objects without finalizers are gone after the first pause. The pauses grow while finalizers remain. */
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
 
   private final ResourceCatalog catalog;
   private final OwnWrites writes;
-  private final Map<String, Thread> running = new ConcurrentHashMap<>();
+  private final Map<String, Worker> running = new ConcurrentHashMap<>();
 
   public Cleanup(ResourceCatalog catalog, OwnWrites writes) {
     this.catalog = catalog;
@@ -38,22 +38,16 @@ public final class Cleanup implements AutoCloseable {
 
   /** Does nothing when it has begun already. */
   void begin(CustomResourceDefinition definition) {
-    running.computeIfAbsent(definition.uid(), uid -> Thread.ofVirtual()
-        .name("cleanup " + definition.name()).start(() -> run(uid, definition)));
+    running.computeIfAbsent(definition.uid(),
+        _ -> Workers.SYSTEM.named("crd-cleanup").backoff(PAUSES).start(() -> attempt(definition)));
   }
 
-  private void run(String uid, CustomResourceDefinition definition) {
-    try {
-      var pause = PAUSE_MIN;
-      while (!isDone(definition)) {
-        Thread.sleep(pause);
-        pause = Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX));
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    } finally {
-      running.remove(uid);
+  private Next attempt(CustomResourceDefinition definition) {
+    if (!isDone(definition)) {
+      return Next.retry();
     }
+    running.remove(definition.uid());
+    return Next.done();
   }
 
   private boolean isDone(CustomResourceDefinition definition) {
@@ -99,6 +93,6 @@ public final class Cleanup implements AutoCloseable {
 
   @Override
   public void close() {
-    running.values().forEach(Thread::interrupt);
+    running.values().forEach(Worker::cancel);
   }
 }

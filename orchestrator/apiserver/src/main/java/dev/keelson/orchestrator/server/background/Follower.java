@@ -1,6 +1,10 @@
 package dev.keelson.orchestrator.server.background;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.cache.Change;
 import dev.keelson.orchestrator.cache.Watch;
 import dev.keelson.orchestrator.cache.WatchCache;
@@ -16,10 +20,8 @@ import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches a resource and updates an index in this process. One thread, so changes arrive in order and one at a time.
- * After a gap, the objects are listed again, and the differences become changes.
+ * Watches a resource and updates an index in this process. After a gap, the objects are listed again, and the
+ * differences become changes. Its worker "follower" owns the fields and calls the observer, so changes arrive in order
+ * and one at a time. The public methods are for any thread.
  */
 public final class Follower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -42,9 +45,8 @@ public final class Follower implements AutoCloseable {
   /** A store that cannot be reached is tried again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** The first delay before an object is passed to a failing observer again. It doubles up to the maximum. */
-  private static final Duration RETRY_MIN = Duration.ofSeconds(1);
-  private static final Duration RETRY_MAX = Duration.ofMinutes(1);
+  /** The delays before an object is passed to a failing observer again. */
+  private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private final WatchCache cache;
   private final Selection all;
@@ -52,9 +54,9 @@ public final class Follower implements AutoCloseable {
   private final Map<String, Entry> known = new HashMap<>();
   /** Keys of objects that the observer failed to process. */
   private final Set<String> owed = new HashSet<>();
-  private Duration retry = RETRY_MIN;
+  private int retries;
   private final CompletableFuture<Void> synced = new CompletableFuture<>();
-  private final Thread thread;
+  private final Worker worker;
   private volatile Optional<Watch> watching = Optional.empty();
 
   /** Gets the objects of a resource. */
@@ -110,7 +112,7 @@ public final class Follower implements AutoCloseable {
     this.cache = cache;
     this.all = Selection.all(prefix);
     this.observer = observer;
-    this.thread = Thread.ofVirtual().name("follow " + prefix).start(this::run);
+    this.worker = Workers.SYSTEM.named("follower").start(this::listAndWatch);
   }
 
   /** Starts following a built-in resource. */
@@ -136,23 +138,20 @@ public final class Follower implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 
-  private void run() {
-    while (!Thread.currentThread().isInterrupted()) {
-      try {
-        follow(list());
-      } catch (Refusal refused) {
-        // An expired watch only means that the observer fell behind; the next list includes those changes.
-        if (refused.reason() != Reason.EXPIRED) {
-          LOG.warn("Failed to watch {}; will retry: {}", all.prefix(), refused.text());
-          pause();
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
+  private Next listAndWatch() throws InterruptedException {
+    try {
+      follow(list());
+    } catch (Refusal refused) {
+      // An expired watch only means that the observer fell behind; the next list includes those changes.
+      if (refused.reason() != Reason.EXPIRED) {
+        LOG.warn("Failed to watch {}; will retry: {}", all.prefix(), refused.text());
+        return Next.after(PAUSE);
       }
     }
+    return Next.now();
   }
 
   /** Returns the revision of the list. */
@@ -214,13 +213,8 @@ public final class Follower implements AutoCloseable {
   }
 
   private Duration timeout() {
-    if (owed.isEmpty()) {
-      retry = RETRY_MIN;
-      return WATCH_TIME;
-    }
-    var now = retry;
-    retry = Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
-    return now;
+    retries = owed.isEmpty() ? 0 : retries + 1;
+    return owed.isEmpty() ? WATCH_TIME : RETRY.after(retries);
   }
 
   private void notifyListener(WatchItem item) {
@@ -234,14 +228,6 @@ public final class Follower implements AutoCloseable {
         put(entry);
       }
       case DELETED -> forget(entry.key());
-    }
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
     }
   }
 }

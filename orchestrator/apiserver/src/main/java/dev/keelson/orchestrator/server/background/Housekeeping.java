@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.server.background;
 
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.allocate.Repair;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
 import dev.keelson.orchestrator.bootstrap.FirstObjects;
@@ -12,7 +14,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Regular background tasks of a server. */
+/** The regular background tasks of a server. The worker "housekeeping" runs them, and owns {@code nextRepair}. */
 public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
@@ -28,7 +30,7 @@ public final class Housekeeping implements AutoCloseable {
   private final LocalServices services;
   private final CatalogLookup lookup;
   private final InstantSource clock;
-  private final Thread thread;
+  private final Worker worker;
   private Instant nextRepair = Instant.EPOCH;
 
   public Housekeeping(
@@ -41,26 +43,19 @@ public final class Housekeeping implements AutoCloseable {
     this.services = services;
     this.lookup = lookup;
     this.clock = clock;
-    this.thread = Thread.ofVirtual().name("housekeeping").start(this::run);
+    this.worker = Workers.SYSTEM.named("housekeeping").repeat(SERVICES_INTERVAL, this::round);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        attempt("reconcile ServiceCIDR kubernetes", serviceCidr::ensure);
-        attempt("reconcile Service kubernetes", first::ensureService);
-        attempt("reconcile the APIServices of this server", services::ensure);
-        if (!clock.instant().isBefore(nextRepair)) {
-          // Users may delete all service accounts of a namespace, and agents need theirs to set up pod networking.
-          attempt("reconcile the cluster's built-in objects", first::ensure);
-          attempt("repair cluster IP and node port allocations", this::repair);
-          attempt("reconcile Service kube-dns", () -> dnsAddress.ifPresent(first::ensureDns));
-          nextRepair = clock.instant().plus(REPAIR_INTERVAL);
-        }
-        Thread.sleep(SERVICES_INTERVAL);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private void round() {
+    attempt("reconcile ServiceCIDR kubernetes", serviceCidr::ensure);
+    attempt("reconcile Service kubernetes", first::ensureService);
+    attempt("reconcile the APIServices of this server", services::ensure);
+    if (!clock.instant().isBefore(nextRepair)) {
+      // Users may delete all service accounts of a namespace, and agents need theirs to set up pod networking.
+      attempt("reconcile the cluster's built-in objects", first::ensure);
+      attempt("repair cluster IP and node port allocations", this::repair);
+      attempt("reconcile Service kube-dns", () -> dnsAddress.ifPresent(first::ensureDns));
+      nextRepair = clock.instant().plus(REPAIR_INTERVAL);
     }
   }
 
@@ -81,6 +76,6 @@ public final class Housekeeping implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

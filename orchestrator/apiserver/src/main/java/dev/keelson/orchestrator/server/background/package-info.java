@@ -3,7 +3,7 @@
  * the ones that it is responsible for.
  *
  * <p>{@link dev.keelson.orchestrator.server.background.Follower} watches a resource; {@link
- * dev.keelson.orchestrator.server.background.Housekeeping} repeats its tasks. Each has its own thread.
+ * dev.keelson.orchestrator.server.background.Housekeeping} repeats its tasks. Each has its own worker.
  *
  * <p>Must not know: requests of clients, connections.
  */

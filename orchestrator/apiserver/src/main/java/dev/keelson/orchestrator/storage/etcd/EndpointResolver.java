@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.storage.etcd;
 
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -30,7 +32,7 @@ final class EndpointResolver extends NameResolver {
   private final SynchronizationContext owner;
   private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
   /** One for each endpoint that has a name. */
-  private final List<Thread> followers = new ArrayList<>();
+  private final List<Worker> followers = new ArrayList<>();
 
   private EndpointResolver(List<String> endpoints, SynchronizationContext owner) {
     this.endpoints = endpoints;
@@ -57,8 +59,8 @@ final class EndpointResolver extends NameResolver {
         addresses.put(endpoint, new InetSocketAddress(InetAddress.ofLiteral(host), url.getPort()));
       } catch (IllegalArgumentException _) {
         addresses.put(endpoint, new InetSocketAddress(host, url.getPort()));
-        followers.add(Thread.ofPlatform().daemon().name("resolve-" + host)
-            .start(() -> follow(endpoint, host, url.getPort(), listener)));
+        followers.add(Workers.SYSTEM.named("etcd-resolver").onPlatformThread().firstAfter(RESOLVE_PERIOD)
+            .repeat(RESOLVE_PERIOD, () -> follow(endpoint, host, url.getPort(), listener)));
       }
     }
     notifyListener(listener);
@@ -70,28 +72,21 @@ final class EndpointResolver extends NameResolver {
 
   @Override
   public void shutdown() {
-    followers.forEach(Thread::interrupt);
+    followers.forEach(Worker::cancel);
     followers.clear();
   }
 
   /** A connection to an old address may be just silent, so gRPC would ask for a new one only after its keep-alive. */
   private void follow(String endpoint, String host, int port, Listener2 listener) {
-    try {
-      while (true) {
-        Thread.sleep(RESOLVE_PERIOD);
-        List<InetAddress> found = resolve(host);
-        owner.execute(() -> {
-          var known = addresses.get(endpoint);
-          if (!followers.isEmpty() && !found.isEmpty() && known != null
-              && (known.isUnresolved() || !found.contains(known.getAddress()))) {
-            addresses.put(endpoint, new InetSocketAddress(found.getFirst(), port));
-            notifyListener(listener);
-          }
-        });
+    List<InetAddress> found = resolve(host);
+    owner.execute(() -> {
+      var known = addresses.get(endpoint);
+      if (!followers.isEmpty() && !found.isEmpty() && known != null
+          && (known.isUnresolved() || !found.contains(known.getAddress()))) {
+        addresses.put(endpoint, new InetSocketAddress(found.getFirst(), port));
+        notifyListener(listener);
       }
-    } catch (InterruptedException _) {
-      // Shut down.
-    }
+    });
   }
 
   private static List<InetAddress> resolve(String host) {

@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.storage.etcd;
 
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.StatusRequest;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.storage.Limits;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import io.grpc.CallOptions;
@@ -11,16 +13,16 @@ import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.NameResolverRegistry;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Connections to all endpoints, used in turn as by etcd's own client. Failing ones are skipped until they work again.
@@ -31,8 +33,8 @@ final class EtcdChannel implements AutoCloseable {
 
   private static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Between two attempts of a read: an election takes a second, so that some twenty of them are made. */
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  /** An election takes about a second, so a read makes some twenty attempts during one. */
+  private static final Wait RETRIES = Wait.forever().every(Duration.ofMillis(50));
 
   /** How often a read is tried; the deadline of all attempts together is that of one call. */
   private static final int ATTEMPTS_MAX = 40;
@@ -54,7 +56,7 @@ final class EtcdChannel implements AutoCloseable {
   }
 
   static EtcdChannel open(EtcdEndpoints endpoints, InstantSource time) throws IOException {
-    ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
+    ExecutorService callbacks = Threads.executor("etcd-callback");
     ManagedChannel channel = Grpc.newChannelBuilder(EndpointResolver.target(endpoints), endpoints.credentials())
         .executor(callbacks)
         .defaultLoadBalancingPolicy("round_robin")
@@ -74,15 +76,15 @@ final class EtcdChannel implements AutoCloseable {
   <Q, A> A repeatable(MethodDescriptor<Q, A> method, Q request) {
     reconnectSoon();
     CallOptions options = limited();
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return ClientCalls.blockingUnaryCall(channel, method, options, request);
-      } catch (StatusRuntimeException refused) {
-        if (attempt == ATTEMPTS_MAX || !StoreRefusals.isTransient(refused.getStatus())) {
-          throw refused;
-        }
-        LockSupport.parkNanos(PAUSE.toNanos());
-      }
+    var failures = new AtomicInteger();
+    try {
+      return RETRIES.<A, RuntimeException>retrying(
+          failed -> failed instanceof StatusRuntimeException refused && StoreRefusals.isTransient(refused.getStatus())
+              && failures.incrementAndGet() < ATTEMPTS_MAX,
+          () -> ClientCalls.blockingUnaryCall(channel, method, options, request));
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      throw Status.CANCELLED.withDescription("Thread interrupted").withCause(ending).asRuntimeException();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.storage.etcd;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.StatusRequest;
 import dev.keelson.api.proto.etcd.StatusResponse;
+import dev.keelson.base.worker.Threads;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +21,9 @@ final class EtcdSpace {
   private final EtcdChannel channel;
   private final InstantSource time;
   private final AtomicBoolean refreshing = new AtomicBoolean();
-  private volatile StatusResponse status = StatusResponse.getDefaultInstance();
-  private volatile Instant refreshed = Instant.EPOCH;
+  private volatile Report last = new Report(StatusResponse.getDefaultInstance(), Instant.EPOCH);
+
+  private record Report(StatusResponse status, Instant refreshed) {}
 
   EtcdSpace(EtcdChannel channel, InstantSource time) {
     this.channel = channel;
@@ -40,20 +42,21 @@ final class EtcdSpace {
   }
 
   private StatusResponse current() {
-    if (Duration.between(refreshed, time.instant()).abs().compareTo(AGE_MAX) > 0
+    if (Duration.between(last.refreshed(), time.instant()).abs().compareTo(AGE_MAX) > 0
         && refreshing.compareAndSet(false, true)) {
-      Thread.ofVirtual().name("store-space").start(this::refresh);
+      Threads.start("store-space", this::refresh);
     }
-    return status;
+    return last.status();
   }
 
   private void refresh() {
+    var status = last.status();
     try {
       status = channel.once(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
     } catch (StatusRuntimeException _) {
       // The last report stays; the calls that need the store report the failure.
     } finally {
-      refreshed = time.instant();
+      last = new Report(status, time.instant());
       refreshing.set(false);
     }
   }
