@@ -1,5 +1,6 @@
 package dev.keelson.agent.network.dns;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.accept.Acceptor;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -64,7 +65,7 @@ public final class ClusterDns implements AutoCloseable {
     var records = new ServiceRecords();
     var responder = new Responder(new Zone(domain, address.getAddress(), records),
         new Upstreams(upstreams, clock, random), random);
-    Thread.ofPlatform().daemon().name("dns records").start(() -> follow(feed, records));
+    Threads.startPlatform("dns records", () -> follow(feed, records));
     warmUp(responder, domain);
     while (!records.isComplete() && Ports.isTaken(address)) {
       try {

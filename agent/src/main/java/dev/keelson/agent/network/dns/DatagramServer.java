@@ -1,5 +1,6 @@
 package dev.keelson.agent.network.dns;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
@@ -99,7 +100,7 @@ final class DatagramServer {
     if (!freeQuestions.tryAcquire()) {
       return;
     }
-    Thread.ofVirtual().name("dns question").start(() -> {
+    Threads.start("dns question", () -> {
       try {
         work.run();
       } catch (IOException | RuntimeException gone) {

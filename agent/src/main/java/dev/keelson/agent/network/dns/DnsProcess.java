@@ -5,15 +5,18 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.node.readiness.PartHealth;
+import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,11 +25,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the node's DNS server as a process of its own, feeds it, and starts it again if it exits. The process stays when
  * the agent stops, so pods resolve names while the agent restarts.
+ *
+ * <p>The worker "dns process" starts each server and reads its output, and the thread "dns feed" writes its input.
  */
 public final class DnsProcess implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DnsProcess.class);
-  private static final Duration PAUSE_MIN = Duration.ofMillis(100);
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+  private static final Backoff RESTARTS = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
+  private static final Duration STOP_PERIOD = Duration.ofMillis(100);
   /** A small JVM. Its heap may grow as far as the agent's, which holds the same services in a larger form. */
   private static final List<String> JAVA_OPTIONS = List.of("-Xms4m", "-Xmx" + Runtime.getRuntime().maxMemory(),
       "-Xmn2m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError",
@@ -40,11 +45,11 @@ public final class DnsProcess implements AutoCloseable {
   private final PartHealth health;
   private final CompletableFuture<Void> listening = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
-  private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicReference<Optional<Thread>> feeder = new AtomicReference<>(Optional.empty());
   private final AtomicReference<Optional<Process>> server = new AtomicReference<>(Optional.empty());
-  private final Thread supervisor = Thread.ofPlatform().daemon().name("dns process").unstarted(this::supervise);
-  private Duration pause = PAUSE_MIN;
+  private final Worker supervisor = Workers.SYSTEM.named("dns process").onPlatformThread().build(this::supervise);
+  /** Counts the attempts that have ended since a server last began to answer. Only the worker uses it. */
+  private int exits;
 
   private DnsProcess(DnsSettings settings, Class<?> main, Path handover, ServiceBook services, PartHealth health) {
     this.main = main;
@@ -78,20 +83,14 @@ public final class DnsProcess implements AutoCloseable {
     return ready;
   }
 
-  private void supervise() {
+  private Next supervise() throws InterruptedException {
     try {
-      while (!closed.get()) {
-        try {
-          run();
-        } catch (IOException | RuntimeException failed) {
-          health.failing("cannot serve DNS at " + settings.address() + ": " + failed.getMessage());
-        }
-        Thread.sleep(pause);
-        pause = Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX));
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      run();
+    } catch (IOException | RuntimeException failed) {
+      health.failing("cannot serve DNS at " + settings.address() + ": " + failed.getMessage());
     }
+    exits++;
+    return Next.after(RESTARTS.after(exits));
   }
 
   /** Returns when a server exits that has answered; throws if it never did. */
@@ -100,10 +99,9 @@ public final class DnsProcess implements AutoCloseable {
     Files.createDirectories(handover.getParent());
     var process = settings.tools().start(command());
     server.set(Optional.of(process));
-    var writing = Thread.ofPlatform().daemon().name("dns feed")
-        .start(() -> RecordFeed.write(services, process.getOutputStream()));
+    var writing = Threads.startPlatform("dns feed", () -> RecordFeed.write(services, process.getOutputStream()));
     feeder.set(Optional.of(writing));
-    if (closed.get()) {
+    if (Thread.currentThread().isInterrupted()) { // close() may have missed this feeder.
       writing.interrupt();
     }
     boolean answered = false;
@@ -112,7 +110,7 @@ public final class DnsProcess implements AutoCloseable {
       for (var line = output.readLine(); line != null; line = output.readLine()) {
         if (line.equals(DnsProgram.LISTENING)) {
           answered = true;
-          pause = PAUSE_MIN;
+          exits = 0;
           health.working();
           listening.complete(null);
         } else if (line.equals(DnsProgram.READY)) {
@@ -125,7 +123,7 @@ public final class DnsProcess implements AutoCloseable {
       writing.interrupt();
     }
     var exit = "the DNS server exited with code " + process.waitFor() + (lastLine.isEmpty() ? "" : ": " + lastLine);
-    if (closed.get()) {
+    if (Thread.currentThread().isInterrupted()) {
       return;
     }
     if (!answered) {
@@ -153,17 +151,16 @@ public final class DnsProcess implements AutoCloseable {
   /** Terminates the server, and returns when no other will be started. */
   void stop() throws IOException, InterruptedException {
     close();
-    supervisor.interrupt();
     do {
       server.get().ifPresent(process -> process.toHandle().destroy());
       DnsRemoval.stop(main, handover); // also that of an earlier agent, and one that hangs
-    } while (!supervisor.join(PAUSE_MIN));
+    } while (!supervisor.awaitEnd(STOP_PERIOD));
   }
 
   /** The server continues with the records that it has. */
   @Override
   public void close() {
-    closed.set(true);
+    supervisor.cancel();
     feeder.get().ifPresent(Thread::interrupt);
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.agent.network.dns;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.pod.environment.NodeResolvers;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -47,7 +48,8 @@ public final class DnsProgram {
     try (var dns = ClusterDns.start(settings.address(), settings.domain(), new UpstreamServers(settings, clock),
             System.in, clock, new SecureRandom());
         var successor = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> close(dns))); // A successor also sends SIGTERM.
+      // A successor also sends SIGTERM.
+      Runtime.getRuntime().addShutdownHook(Threads.platformFactory("dns shutdown").newThread(() -> close(dns)));
       stop(handover);
       successor.bind(UnixDomainSocketAddress.of(handover));
       System.out.println(LISTENING);

@@ -2,21 +2,21 @@ package dev.keelson.agent.network.dns;
 
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.node.readiness.PartHealth;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the node's DNS server unless the cluster has {@code --disable=dns}. One thread applies the changes. */
+/** Runs the node's DNS server unless the cluster has {@code --disable=dns}. The worker "dns" applies changes. */
 public final class DnsSwitch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DnsSwitch.class);
 
@@ -26,11 +26,11 @@ public final class DnsSwitch implements AutoCloseable {
   private final Path marker;
   private final ServiceBook services;
   private final PartHealth health;
-  private final ExecutorService changes = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("dns").factory());
+  private final Worker changes = Workers.SYSTEM.named("dns").build();
   private final CompletableFuture<Void> listening = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final AtomicReference<Optional<DnsProcess>> process = new AtomicReference<>(Optional.empty());
-  /** Empty after a failure, so that the next call tries again. */
+  /** Empty after a failure, so that the next call tries again. Only the worker uses it. */
   private Optional<Boolean> applied = Optional.empty();
 
   /**
@@ -54,16 +54,15 @@ public final class DnsSwitch implements AutoCloseable {
     if (on) {
       start();
     }
+    changes.start();
     return on;
   }
 
-  /** Completes when the change is applied. Any thread. */
+  /** Completes when the change is applied, which is never after {@link #close}. Any thread. */
   public Future<?> set(boolean on) {
-    try {
-      return changes.submit(() -> apply(on));
-    } catch (RejectedExecutionException closed) {
-      return CompletableFuture.failedFuture(closed); // The agent is stopping; the next one applies the setting.
-    }
+    var change = new FutureTask<>(() -> apply(on), on);
+    changes.post(change::run);
+    return change;
   }
 
   private void apply(boolean on) {
@@ -122,7 +121,7 @@ public final class DnsSwitch implements AutoCloseable {
   /** A server continues with the records that it has. */
   @Override
   public void close() {
-    changes.shutdownNow();
+    changes.cancel();
     process.get().ifPresent(DnsProcess::close);
   }
 }

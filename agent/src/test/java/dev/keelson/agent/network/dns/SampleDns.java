@@ -2,6 +2,7 @@ package dev.keelson.agent.network.dns;
 
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +17,7 @@ record SampleDns(ClusterDns server, ServiceBook services, Thread feeder) impleme
   static SampleDns start(String domain, List<InetSocketAddress> upstreams, MemoryApi api) throws Exception {
     var services = ServiceBook.start(api, new Random(1));
     var pipe = Pipe.open();
-    var feeder = Thread.ofVirtual().start(() -> RecordFeed.write(services, Channels.newOutputStream(pipe.sink())));
+    var feeder = Threads.start("dns feed", () -> RecordFeed.write(services, Channels.newOutputStream(pipe.sink())));
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var server = ClusterDns.start(
         address, domain, () -> upstreams, Channels.newInputStream(pipe.source()), () -> Instant.EPOCH, new Random(1));

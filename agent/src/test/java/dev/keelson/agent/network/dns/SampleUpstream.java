@@ -1,5 +1,6 @@
 package dev.keelson.agent.network.dns;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -22,7 +23,7 @@ final class SampleUpstream implements AutoCloseable {
 
   SampleUpstream(DatagramSocket socket) {
     this.socket = socket;
-    Thread.ofPlatform().daemon().start(() -> {
+    Threads.startPlatform("upstream", () -> {
       try {
         while (true) {
           answer();
