@@ -4,7 +4,9 @@ import dev.keelson.agent.linux.NeighbourSocket;
 import dev.keelson.agent.linux.NeighbourSocket.Frames;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Asks the network for the addresses that this node is next in line for, as any client would. The owner's kernel
  * replies, so an owner counts as alive exactly as long as it attracts the traffic, whatever its agent does.
  *
- * <p>One thread probes while there are such addresses. This object's lock guards all state.
+ * <p>The worker "address probe" probes while there are such addresses. This object's lock guards all state.
  */
 final class AddressProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressProbe.class);
@@ -37,10 +39,11 @@ final class AddressProbe implements AutoCloseable {
   private final Runnable changed;
   private final Map<InetAddress, Target> targets = new HashMap<>();
   private final Map<Frames, NeighbourSocket> sockets = new EnumMap<>(Frames.class);
-  private final Thread thread = Worker.thread("address probe", this::run);
+  private final Worker worker = Workers.SYSTEM.named("address probe").build(this::round);
   private Optional<Device.Card> card = Optional.empty();
   private Optional<Neighbours> neighbours = Optional.empty();
-  private boolean closed;
+  /** Only an idle worker is woken, because an early round would count the pending probes as missed. */
+  private boolean idle = true;
 
   private record Target(String address, int place, Standby standby) {}
 
@@ -61,10 +64,11 @@ final class AddressProbe implements AutoCloseable {
       standby.setOwnerUnreachable(place.isOwnerUnreachable);
       targets.put(InetAddress.ofLiteral(address), new Target(address, place.number, standby));
     });
-    if (!targets.isEmpty() && !closed && thread.getState() == Thread.State.NEW) {
-      thread.start();
+    if (idle && !targets.isEmpty()) {
+      idle = false;
+      worker.wake(); // This precedes the start, so that the two cause only one round.
+      worker.start();
     }
-    notifyAll();
   }
 
   /** Sets the card to probe from, with its neighbours. */
@@ -102,21 +106,12 @@ final class AddressProbe implements AutoCloseable {
     return Optional.ofNullable(targets.get(address)).map(Target::standby);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(round());
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Returns the time that the new probes have to be answered. */
-  private synchronized Duration round() throws InterruptedException {
-    while (targets.isEmpty()) {
+  /** Evaluates the replies to the last probes, and sends new ones. They must be answered before the next round. */
+  private synchronized Next round() throws InterruptedException {
+    if (targets.isEmpty()) {
       closeSockets();
-      wait();
+      idle = true;
+      return Next.idle();
     }
     var requests = new HashSet<SecondOpinion>();
     sockets.forEach((frames, socket) ->
@@ -135,7 +130,8 @@ final class AddressProbe implements AutoCloseable {
       requests.forEach(request -> vouch(from, request));
       targets.forEach((address, target) -> ask(from, address, target));
     });
-    return targets.values().stream().anyMatch(target -> target.standby.isSuspicious()) ? PERIOD_AFTER_MISS : PERIOD;
+    boolean missed = targets.values().stream().anyMatch(target -> target.standby.isSuspicious());
+    return Next.after(missed ? PERIOD_AFTER_MISS : PERIOD);
   }
 
   private boolean isDeaf() throws InterruptedException {
@@ -215,8 +211,7 @@ final class AddressProbe implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    closed = true;
-    thread.interrupt();
+    worker.cancel();
     card = Optional.empty();
     closeSockets();
   }

@@ -3,6 +3,7 @@ package dev.keelson.agent.network.balancer;
 import dev.keelson.agent.linux.NeighbourSocket;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -14,8 +15,7 @@ import java.util.stream.Stream;
 
 /** Asks a card's network once which other cards have some addresses. Blocks for up to a quarter of a second. */
 record AddressQuery(Device.Card card, Tools tools) {
-  private static final Duration POLL = Duration.ofMillis(5);
-  private static final int POLLS_PER_ATTEMPT = 12;
+  private static final Wait FOR_REPLIES = Wait.atMost(Duration.ofMillis(60)).every(Duration.ofMillis(5));
   private static final int ATTEMPTS = 4;
   private static final int FRAMES_PER_POLL = 500;
 
@@ -34,15 +34,17 @@ record AddressQuery(Device.Card card, Tools tools) {
     var holders = new HashMap<InetAddress, String>();
     var frames = Solicitation.replies(Family.of(addresses.getFirst()));
     try (var socket = tools.inside(() -> NeighbourSocket.open(card.device(), frames))) {
-      for (int poll = 0; poll < ATTEMPTS * POLLS_PER_ATTEMPT && holders.size() < enough; poll++) {
-        for (var request : poll % POLLS_PER_ATTEMPT == 0 ? requests : List.<byte[]>of()) {
+      for (int attempt = 0; attempt < ATTEMPTS && holders.size() < enough; attempt++) {
+        for (var request : requests) {
           socket.send(request);
         }
-        Thread.sleep(POLL);
-        Stream.generate(socket::receive).takeWhile(Optional::isPresent).limit(FRAMES_PER_POLL)
-            .flatMap(frame -> frame.flatMap(Solicitation::reply).stream())
-            .filter(reply -> !reply.card().equals(card.address()) && addresses.contains(reply.address()))
-            .forEach(reply -> holders.put(reply.address(), reply.card()));
+        var _ = FOR_REPLIES.until(() -> {
+          Stream.generate(socket::receive).takeWhile(Optional::isPresent).limit(FRAMES_PER_POLL)
+              .flatMap(frame -> frame.flatMap(Solicitation::reply).stream())
+              .filter(reply -> !reply.card().equals(card.address()) && addresses.contains(reply.address()))
+              .forEach(reply -> holders.put(reply.address(), reply.card()));
+          return holders.size() >= enough;
+        });
       }
     }
     return Optional.of(holders);

@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -38,6 +37,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Announces this node's share of the load balancers' addresses. They stay when the agent stops, so packets still
  * arrive; another node takes them over when this machine no longer responds for them, or this node is not ready.
+ *
+ * <p>The worker of the {@link RuleSync} owns the state. Other threads write only {@code balanced}, {@code peers} and
+ * {@code repeatIsDue}.
  */
 public final class BalancerAddresses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BalancerAddresses.class);
@@ -270,8 +272,7 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   private void repeatLater() {
-    REPEATS.forEach(delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(this::repeat));
+    REPEATS.forEach(delay -> rounds.after(delay, this::repeat));
   }
 
   private void repeat() {

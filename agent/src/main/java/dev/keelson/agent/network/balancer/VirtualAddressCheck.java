@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -112,12 +113,15 @@ public final class VirtualAddressCheck {
     try (var socket = new DatagramSocket()) {
       Tools.HERE.run("ip", "neigh", "flush", "to", address, "dev", device);
       socket.send(new DatagramPacket(new byte[0], 0, IpSyntax.parse(address).orElseThrow(), DISCARD_PORT));
-      Thread.sleep(ANSWER_MAX);
-      return JSON.readTree(Tools.HERE.run("ip", "-j", "neigh", "show", "to", address, "dev", device)).valueStream()
-          .filter(entry -> entry.has("lladdr")).map(entry -> entry.path("lladdr").asText()).findFirst();
+      return Wait.atMost(ANSWER_MAX).untilPresent(() -> neighbour(address, device));
     } catch (IOException failed) {
       throw error(address, "cannot be checked (" + failed.getMessage() + "): run the command as root");
     }
+  }
+
+  private static Optional<String> neighbour(String address, String device) throws IOException, InterruptedException {
+    return JSON.readTree(Tools.HERE.run("ip", "-j", "neigh", "show", "to", address, "dev", device)).valueStream()
+        .filter(entry -> entry.has("lladdr")).map(entry -> entry.path("lladdr").asText()).findFirst();
   }
 
   static UserError error(String address, String problem) {

@@ -1,21 +1,28 @@
 package dev.keelson.agent.network.firewall;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Action;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes the rules when something has changed, retries soon after a failure, and rewrites everything when another
- * program has damaged it, and from time to time. One thread.
+ * program has damaged it, and from time to time.
+ *
+ * <p>One worker calls the {@link Work}, and owns the fields that are neither atomic nor volatile. The public methods
+ * are for any thread.
  */
 public final class RuleSync implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleSync.class);
@@ -34,14 +41,19 @@ public final class RuleSync implements AutoCloseable {
   private final Duration healing;
   private final InstantSource clock;
   private final RuleReporter reporter;
-  private final Semaphore changed = new Semaphore(0);
-  private final Thread thread;
-  private volatile boolean closed;
+  private final Time time;
+  private final Worker worker;
+  private final AtomicBoolean changed = new AtomicBoolean();
   private final AtomicInteger failures = new AtomicInteger();
   private final Duration overdue;
   private volatile boolean late;
   private boolean damaged;
   private Instant watched = Instant.MIN;
+  /** When all rules were last written. */
+  private Instant healed = Instant.MIN;
+  private long roundEndedNanos;
+  /** The next round waits this long after the last one, even if there is a change. */
+  private Duration pause = Duration.ZERO;
 
   /** What is done in each round. */
   public interface Work {
@@ -69,60 +81,75 @@ public final class RuleSync implements AutoCloseable {
    * @param healing how long rules may remain damaged by others
    */
   public RuleSync(String name, Work work, Duration healing, InstantSource clock, RuleReporter reporter) {
-    this(name, work, healing, OVERDUE, clock, reporter);
+    this(name, work, healing, OVERDUE, clock, reporter, Workers.SYSTEM);
   }
 
-  RuleSync(String name, Work work, Duration healing, Duration overdue, InstantSource clock, RuleReporter reporter) {
+  RuleSync(String name, Work work, Duration healing, Duration overdue, InstantSource clock, RuleReporter reporter,
+      Workers workers) {
     this.name = name;
     this.overdue = overdue;
     this.work = work;
     this.healing = healing;
     this.clock = clock;
     this.reporter = reporter;
-    this.thread = Worker.thread("rules of " + name, this::run);
+    this.time = workers.clock();
+    this.worker = workers.named("rules of " + name).build(this::run);
   }
 
   /** Starts when {@code known} completes, that is, when all input for the rules is available. */
   public void begin(CompletableFuture<?> known) {
     var _ = known.whenComplete((_, failed) -> {
       if (failed == null) {
-        thread.start();
+        healed = clock.instant();
+        roundEndedNanos = time.monotonicNanos();
+        worker.start();
       } else {
         reporter.fault().accept(failed);
       }
     });
   }
 
-  /** Any thread. */
+  /** Causes a call of {@link Work#apply}. */
   public void news() {
-    changed.release();
+    if (!changed.getAndSet(true)) {
+      worker.wake();
+    }
   }
 
-  /** Whether rules can be written at present. Any thread. */
+  /** Runs an action on the worker after a delay, between two rounds. */
+  public void after(Duration delay, Action action) {
+    worker.after(delay, action);
+  }
+
+  /** Whether rules can be written at present. */
   public boolean isWorking() {
     return failures.get() < FAILURES_MAX && !late;
   }
 
-  private void run() {
+  private Next run() throws InterruptedException {
     try {
-      var healed = clock.instant();
-      while (!closed) {
-        boolean news = changed.tryAcquire(Math.min(healing.toMillis(), WATCH.toMillis()), TimeUnit.MILLISECONDS);
-        changed.drainPermits();
-        healed = work(news, healed);
+      if (!untilNextRound().isPositive()) {
+        boolean news = changed.getAndSet(false);
+        pause = round(news) ? Duration.ZERO : PAUSE;
         if (news) {
-          Thread.sleep(work.pauseAfterChange(clock.instant()));
+          pause = pause.plus(work.pauseAfterChange(clock.instant()));
         }
+        roundEndedNanos = time.monotonicNanos();
       }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      return Next.after(untilNextRound());
     } catch (AssertionError broken) {
       reporter.fault().accept(broken);
+      return Next.done();
     }
   }
 
-  /** Returns when everything was last written as a whole. */
-  private Instant work(boolean news, Instant healed) throws InterruptedException {
+  private Duration untilNextRound() {
+    var rest = changed.get() ? pause : pause.plus(healing.compareTo(WATCH) < 0 ? healing : WATCH);
+    return rest.minusNanos(time.monotonicNanos() - roundEndedNanos);
+  }
+
+  /** Returns whether the round has succeeded. */
+  private boolean round(boolean news) throws InterruptedException {
     try {
       if (!damaged && (!news || clock.instant().isAfter(watched.plus(WATCH)))) {
         watched = clock.instant();
@@ -135,12 +162,14 @@ public final class RuleSync implements AutoCloseable {
       damaged = false;
       failures.set(0);
       reporter.health().working();
-      return due ? clock.instant() : healed;
+      if (due) {
+        healed = clock.instant();
+      }
+      return true;
     } catch (IOException | RuntimeException failed) {
       report(failed);
-      Thread.sleep(PAUSE);
-      changed.release();
-      return healed;
+      changed.set(true);
+      return false;
     }
   }
 
@@ -182,7 +211,6 @@ public final class RuleSync implements AutoCloseable {
   /** Rules stay. */
   @Override
   public void close() {
-    closed = true; // A thread that has not started cannot be interrupted.
-    thread.interrupt();
+    worker.cancel();
   }
 }

@@ -5,20 +5,20 @@ import static dev.keelson.orchestrator.client.liveness.PeerReports.isReady;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.PodRanges;
 import dev.keelson.agent.network.podnetwork.NetworkSettings;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.client.liveness.Reachability;
-import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeCondition;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Watches the paths to this node's neighbours. It also watches some nodes that others report, that are not Ready or
  * that are booting, but does not report on those: every agent receives every change of a node.
+ *
+ * <p>The worker "peer monitor" chooses the peers and writes the report. The workers of the paths read {@code paths},
+ * and notify the listener themselves, so that a slow API server cannot delay a verdict.
  */
 public final class PeerMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
@@ -47,14 +51,13 @@ public final class PeerMonitor implements AutoCloseable {
   private final TypedInformer<Node> nodes;
   private final Time time;
   private final Listener listener;
-  private final WorkQueue<Job> due;
   private final Runnable silence;
-  private final Thread thread = Worker.thread("peer monitor", this::run);
+  private final Worker worker =
+      Workers.SYSTEM.named("peer monitor").backoff(BACKOFF).cleanUp(this::release).build(this::run);
+  private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
   private final Map<Target, PeerPath> paths = new ConcurrentHashMap<>();
   private final ProbeListeners listeners;
   private List<Node> neighbours = List.of();
-
-  private enum Job { CHOOSE_PEERS, REPORT }
 
   /**
    * Any thread may call it.
@@ -74,17 +77,16 @@ public final class PeerMonitor implements AutoCloseable {
 
   private record Target(String node, Network network, Network own) {}
 
-  private PeerMonitor(NetworkSettings settings, TypedInformer<Node> nodes, InstantSource clock, Time time,
-      Listener listener) {
+  private PeerMonitor(NetworkSettings settings, TypedInformer<Node> nodes, Time time, Listener listener) {
     this.settings = settings;
     this.nodes = nodes;
     this.time = time;
     this.listener = listener;
-    this.listeners = new ProbeListeners(settings.tools(), time);
-    this.due = new WorkQueue<>(clock, BACKOFF);
+    this.listeners = new ProbeListeners(settings.tools());
     this.silence = nodes.listen((before, after) -> {
       if (!before.map(PeerMonitor::inputs).equals(after.map(PeerMonitor::inputs))) {
-        due.add(Job.CHOOSE_PEERS);
+        nodesChanged.set(true);
+        worker.wake();
       }
     });
   }
@@ -101,39 +103,26 @@ public final class PeerMonitor implements AutoCloseable {
    * @param routed completes when the routes to the other nodes have been written
    */
   public static PeerMonitor start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> routed,
-      InstantSource clock, Time time, Listener listener) {
-    var monitor = new PeerMonitor(settings, nodes, clock, time, listener);
-    monitor.due.add(Job.CHOOSE_PEERS);
-    var _ = routed.thenRun(monitor.thread::start);
+      Time time, Listener listener) {
+    var monitor = new PeerMonitor(settings, nodes, time, listener);
+    var _ = routed.thenRun(monitor.worker::start);
     return monitor;
   }
 
-  private void run() {
-    try {
-      for (var job = due.take(); job.isPresent(); job = due.take()) {
-        if (perform(job.get())) {
-          due.forget(job.get());
-        } else {
-          due.addAfterFailure(job.get());
-        }
-        due.done(job.get());
+  private Next run() {
+    if (nodesChanged.getAndSet(false)) {
+      try {
+        self().ifPresent(this::choosePeers);
+      } catch (RuntimeException failed) {
+        nodesChanged.set(true); // The retry must choose again.
+        throw failed;
       }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    } finally {
-      paths.values().forEach(PeerPath::close);
-      listeners.close();
     }
+    return self().map(this::report).orElse(true) ? Next.idle() : Next.retry();
   }
 
-  /** Returns false if it should be repeated. */
-  private boolean perform(Job job) {
-    var self = nodes.lister().get(ObjectKey.of(settings.nodeName()));
-    if (job == Job.REPORT) {
-      return self.map(this::report).orElse(true);
-    }
-    self.ifPresent(this::choosePeers);
-    return true;
+  private Optional<Node> self() {
+    return nodes.lister().get(ObjectKey.of(settings.nodeName()));
   }
 
   private void choosePeers(Node self) {
@@ -145,7 +134,6 @@ public final class PeerMonitor implements AutoCloseable {
     neighbours = PeerReports.neighbours(self.name(), all);
     follow(Stream.concat(neighbours.stream(), suspects(all))
         .flatMap(node -> targets(node, ranges, own)).collect(Collectors.toSet()));
-    due.add(Job.REPORT);
   }
 
   /** The report says whether this node listens, so both are retried together. */
@@ -218,7 +206,7 @@ public final class PeerMonitor implements AutoCloseable {
         LOG.info("The pods of node {} ({}) are no longer unreachable", target.node(), target.network());
       }
       notifyListener();
-      due.add(Job.REPORT);
+      worker.wake();
     }
   }
 
@@ -246,12 +234,14 @@ public final class PeerMonitor implements AutoCloseable {
     return paths.entrySet().stream().filter(each -> each.getValue().verdict() == verdict).map(Map.Entry::getKey);
   }
 
+  private void release() {
+    paths.values().forEach(PeerPath::close);
+    listeners.close();
+  }
+
   @Override
   public void close() {
     silence.run();
-    due.close();
-    if (thread.isAlive()) {
-      Worker.stop(thread);
-    }
+    worker.close();
   }
 }

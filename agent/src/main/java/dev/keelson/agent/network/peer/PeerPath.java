@@ -1,8 +1,10 @@
 package dev.keelson.agent.network.peer;
 
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.liveness.KernelProbe;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.client.liveness.Reachability;
@@ -16,6 +18,8 @@ import java.util.List;
 /**
  * Watches the path to one pod network of another node. Both ends of its connection have pod addresses, so its packets
  * travel as those of pods do. Only kernels exchange them, so a stalled or stopped agent stays reachable.
+ *
+ * <p>A worker "peer path" owns all fields; {@link #verdict()} is for any thread.
  */
 final class PeerPath implements AutoCloseable {
   /** The limits of the probes that must fail in a row. With a broken connection's two seconds, that is 3.5 s. */
@@ -32,12 +36,13 @@ final class PeerPath implements AutoCloseable {
   private final Tools tools;
   private final Time time;
   private final Listener listener;
-  private final Thread thread;
+  private final KernelProbe probe = KernelProbe.USUAL.with(this::socket);
+  private final Worker worker = Workers.SYSTEM.named("peer path").build(this::watch);
   private volatile Reachability verdict = Reachability.UNKNOWN;
   private int misses;
   private boolean bound;
 
-  /** Called on the path's thread. */
+  /** The path's worker calls it. */
   interface Listener {
     void missed() throws InterruptedException;
 
@@ -50,11 +55,10 @@ final class PeerPath implements AutoCloseable {
     this.tools = tools;
     this.time = time;
     this.listener = listener;
-    this.thread = Worker.thread("path to " + target.getHostAddress(), this::run);
   }
 
   void start() {
-    thread.start();
+    worker.start();
   }
 
   /** Unknown at first, and while this node lacks its own address. Any thread. */
@@ -62,23 +66,15 @@ final class PeerPath implements AutoCloseable {
     return verdict;
   }
 
-  private void run() {
-    var probe = KernelProbe.USUAL.with(this::socket);
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        var limit = PROBES.get(Math.min(misses, PROBES.size() - 1));
-        long began = time.monotonicNanos();
-        probe.watch(target, limit, this::probed);
-        if (misses > 0) {
-          listener.missed();
-        }
-        var period = misses == 0 ? REFUSED_PERIOD : misses < PROBES.size() ? limit : SILENT_PERIOD;
-        var rest = period.minusNanos(time.monotonicNanos() - began);
-        time.pause(rest.isPositive() ? rest : Duration.ZERO);
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
+  private Next watch() throws InterruptedException {
+    var limit = PROBES.get(Math.min(misses, PROBES.size() - 1));
+    long began = time.monotonicNanos();
+    probe.watch(target, limit, this::probed);
+    if (misses > 0) {
+      listener.missed();
     }
+    var period = misses == 0 ? REFUSED_PERIOD : misses < PROBES.size() ? limit : SILENT_PERIOD;
+    return Next.after(period.minusNanos(time.monotonicNanos() - began));
   }
 
   private SocketChannel socket() throws IOException {
@@ -117,6 +113,6 @@ final class PeerPath implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

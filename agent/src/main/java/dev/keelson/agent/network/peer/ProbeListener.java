@@ -1,8 +1,9 @@
 package dev.keelson.agent.network.peer;
 
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.node.readiness.Worker;
-import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
 import java.io.Closeable;
 import java.io.IOException;
@@ -19,7 +20,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts the connections of other nodes' {@link PeerPath}s, and keeps the latest of each. It never reads. */
+/**
+ * Accepts the connections of other nodes' {@link PeerPath}s, and keeps the latest of each. It never reads. A worker
+ * "probe listener" owns the connections.
+ */
 final class ProbeListener implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProbeListener.class);
 
@@ -28,19 +32,16 @@ final class ProbeListener implements AutoCloseable {
 
   private final ServerSocketChannel socket;
   private final Predicate<InetAddress> isPeer;
-  private final Time time;
   private final Map<InetAddress, SocketChannel> held = new HashMap<>();
-  private final Thread thread = Worker.thread("probe listener", this::run);
+  private final Worker worker = Workers.SYSTEM.named("probe listener").cleanUp(this::release).build(this::accept);
 
-  private ProbeListener(ServerSocketChannel socket, Predicate<InetAddress> isPeer, Time time) {
+  private ProbeListener(ServerSocketChannel socket, Predicate<InetAddress> isPeer) {
     this.socket = socket;
     this.isPeer = isPeer;
-    this.time = time;
   }
 
   /** Fails while this node lacks the address. */
-  static ProbeListener start(InetAddress address, Predicate<InetAddress> isPeer, Tools tools, Time time)
-      throws IOException {
+  static ProbeListener start(InetAddress address, Predicate<InetAddress> isPeer, Tools tools) throws IOException {
     var socket = tools.inside(ServerSocketChannel::open);
     try {
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(new InetSocketAddress(address, PeerReports.PORT));
@@ -48,27 +49,24 @@ final class ProbeListener implements AutoCloseable {
       socket.close();
       throw failed;
     }
-    var listener = new ProbeListener(socket, isPeer, time);
-    listener.thread.start();
+    var listener = new ProbeListener(socket, isPeer);
+    listener.worker.start();
     return listener;
   }
 
-  private void run() {
+  private Next accept() {
     try {
-      while (socket.isOpen()) {
-        try {
-          hold(socket.accept());
-        } catch (IOException failed) {
-          LOG.debug("Failed to accept a probe: {}", failed.toString());
-          time.pause(PAUSE);
-        }
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    } finally {
-      closeQuietly(socket);
-      held.values().forEach(ProbeListener::closeQuietly);
+      hold(socket.accept());
+      return Next.now();
+    } catch (IOException failed) {
+      LOG.debug("Failed to accept a probe: {}", failed.toString());
+      return Next.after(PAUSE);
     }
+  }
+
+  private void release() {
+    closeQuietly(socket);
+    held.values().forEach(ProbeListener::closeQuietly);
   }
 
   /** Pods can connect too, and must not use up the agent's files. */
@@ -90,6 +88,7 @@ final class ProbeListener implements AutoCloseable {
 
   @Override
   public void close() {
-    Worker.stop(thread);
+    worker.close();
+    closeQuietly(socket); // A worker that never ran its task does not clean up.
   }
 }

@@ -2,7 +2,6 @@ package dev.keelson.agent.network.peer;
 
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
-import dev.keelson.base.time.Time;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -14,20 +13,18 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One {@link ProbeListener} for each pod network of this node. Owned by the monitor's thread. */
+/** One {@link ProbeListener} for each pod network of this node. The monitor's worker owns it. */
 final class ProbeListeners implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProbeListeners.class);
 
   private final Tools tools;
-  private final Time time;
   private final Map<Network, ProbeListener> open = new HashMap<>();
   private List<Network> wanted = List.of();
-  /** The listeners' threads read it. */
+  /** The listeners' workers read it. */
   private volatile Set<InetAddress> gateways = Set.of();
 
-  ProbeListeners(Tools tools, Time time) {
+  ProbeListeners(Tools tools) {
     this.tools = tools;
-    this.time = time;
   }
 
   /** @param all the pod networks of the cluster, whose gateways may connect */
@@ -44,7 +41,7 @@ final class ProbeListeners implements AutoCloseable {
     for (var network : wanted) {
       try {
         if (!open.containsKey(network)) {
-          open.put(network, ProbeListener.start(network.gateway(), from -> gateways.contains(from), tools, time));
+          open.put(network, ProbeListener.start(network.gateway(), from -> gateways.contains(from), tools));
         }
       } catch (IOException failed) {
         LOG.debug("Failed to listen for probes in {}; will retry: {}", network, failed.toString());

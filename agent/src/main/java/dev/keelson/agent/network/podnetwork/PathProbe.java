@@ -1,7 +1,9 @@
 package dev.keelson.agent.network.podnetwork;
 
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -10,16 +12,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * response onto the same path. Only a response counts: a peer that is silent on both paths, because its agent is down
  * or has no probe, keeps its route.
  *
- * <p>One thread sends, and one for each socket receives. {@link #follow} is called by one thread.
+ * <p>The worker "path probe" sends the requests, and owns the state of a round. Each socket has a worker that answers
+ * requests, and posts what it has received. {@link #follow} is called by one thread.
  */
 final class PathProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PathProbe.class);
@@ -47,14 +45,15 @@ final class PathProbe implements AutoCloseable {
   private static final int MESSAGE_BYTES = 1 + Long.BYTES;
 
   private final Tools tools;
-  private final InstantSource clock;
   private final Runnable changed;
   private final SecureRandom random = new SecureRandom();
   private final Map<InetAddress, Target> targets = new ConcurrentHashMap<>();
   private final Map<InetSocketAddress, DatagramSocket> sockets = new ConcurrentHashMap<>();
-  private final Semaphore wake = new Semaphore(0);
-  private final Thread sender = Worker.thread("path probe", this::run);
-  private volatile long nonce;
+  private final Worker sender = Workers.SYSTEM.named("path probe").build(this::beginRound);
+  private long nonce;
+  private boolean inRound;
+  private boolean periodHasPassed = true;
+  /** This object's lock guards it. */
   private boolean closed;
 
   /** A way to another node, with the UDP port of its probe at both ends. */
@@ -68,12 +67,13 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
+  /** The sender owns the mutable fields. Other threads only read {@code path}. */
   private static final class Target {
     final InetAddress own;
     final InetAddress address;
-    final AtomicInteger tunnelResponses = new AtomicInteger();
-    volatile boolean directResponse;
-    volatile boolean due = true;
+    int tunnelResponses;
+    boolean directResponse;
+    boolean due = true;
     volatile Optional<Path> path = Optional.empty();
 
     Target(InetAddress own, InetAddress address) {
@@ -83,9 +83,8 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** @param changed runs when the path to a peer has changed; it must not block */
-  PathProbe(Tools tools, InstantSource clock, Runnable changed) {
+  PathProbe(Tools tools, Runnable changed) {
     this.tools = tools;
-    this.clock = clock;
     this.changed = changed;
   }
 
@@ -96,10 +95,12 @@ final class PathProbe implements AutoCloseable {
 
   /** Probes the node with this pod network now. Any thread. */
   void repeat(String podNetwork) {
-    Optional.ofNullable(targets.get(address(podNetwork))).ifPresent(target -> {
-      target.due = true;
-      wake.release();
-    });
+    Optional.ofNullable(targets.get(address(podNetwork))).ifPresent(target -> sender.post(() -> markDue(target)));
+  }
+
+  private void markDue(Target target) {
+    target.due = true;
+    sender.wake();
   }
 
   /** Sets the peers: for the pod network of each, this node's pod network of the same family. */
@@ -113,10 +114,10 @@ final class PathProbe implements AutoCloseable {
     listen(Set.copyOf(wanted.values()));
     wanted.forEach((peer, own) -> {
       if (targets.putIfAbsent(peer, new Target(own, peer)) == null) {
-        wake.release();
+        sender.wake();
       }
     });
-    if (!targets.isEmpty() && sender.getState() == Thread.State.NEW) {
+    if (!targets.isEmpty()) {
       sender.start();
     }
   }
@@ -138,42 +139,51 @@ final class PathProbe implements AutoCloseable {
         if (!sockets.containsKey(local)) {
           var socket = tools.inside(() -> new DatagramSocket(local));
           sockets.put(local, socket);
-          Worker.thread("path probe at " + local, () -> receive(socket, path)).start();
+          Workers.SYSTEM.named("path probe receiver").start(() -> receive(socket, path));
         }
       }
     }
   }
 
-  private void receive(DatagramSocket socket, Path path) {
+  private Next receive(DatagramSocket socket, Path path) {
     var packet = new DatagramPacket(new byte[MESSAGE_BYTES], MESSAGE_BYTES);
-    while (!socket.isClosed()) {
-      try {
-        socket.receive(packet);
-        var target = targets.get(packet.getAddress());
-        if (target != null && packet.getLength() == MESSAGE_BYTES) {
-          var message = ByteBuffer.wrap(packet.getData());
-          handle(target, path, message.get(), message.getLong());
-        }
-      } catch (IOException failed) {
-        LOG.debug("Failed to receive a probe: {}", failed.toString());
+    try {
+      socket.receive(packet);
+      var target = targets.get(packet.getAddress());
+      if (target != null && packet.getLength() == MESSAGE_BYTES) {
+        var message = ByteBuffer.wrap(packet.getData());
+        handle(target, path, message.get(), message.getLong());
       }
+    } catch (IOException failed) {
+      LOG.debug("Failed to receive a probe: {}", failed.toString());
     }
+    return socket.isClosed() ? Next.done() : Next.now();
   }
 
   private void handle(Target target, Path path, byte type, long number) {
     if (type == REQUEST) {
       send(target, path, RESPONSE, number);
-      // The peer has just started or has lost its direct path. Both ends should change at the same time.
-      if (!target.due && (target.path.isEmpty() || target.path.get() != path)) {
-        target.due = true;
-        wake.release();
-      }
-    } else if (type == RESPONSE && number == nonce) {
-      if (path == Path.DIRECT) {
-        target.directResponse = true;
-      } else {
-        target.tunnelResponses.incrementAndGet();
-      }
+      sender.post(() -> noteRequest(target, path));
+    } else if (type == RESPONSE) {
+      sender.post(() -> countResponse(target, path, number));
+    }
+  }
+
+  private void noteRequest(Target target, Path path) {
+    // The peer has just started or has lost its direct path. Both ends should change at the same time.
+    if (!target.due && !target.path.equals(Optional.of(path))) {
+      markDue(target);
+    }
+  }
+
+  private void countResponse(Target target, Path path, long number) {
+    if (number != nonce) {
+      return;
+    }
+    if (path == Path.DIRECT) {
+      target.directResponse = true;
+    } else {
+      target.tunnelResponses++;
     }
   }
 
@@ -189,51 +199,63 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
-  private void run() {
-    try {
-      for (var next = clock.instant(); ; ) {
-        boolean woken = wake.tryAcquire(Duration.between(clock.instant(), next).toMillis(), TimeUnit.MILLISECONDS);
-        wake.drainPermits();
-        boolean all = !woken || clock.instant().isAfter(next);
-        if (all) {
-          next = clock.instant().plusMillis(Math.max(PERIOD.toMillis(), PERIOD_PER_PEER.toMillis() * targets.size()));
-        }
-        probe(targets.values().stream().filter(target -> all || target.due).toList());
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
+  /** Probes the peers that are due, and all of them once in a period. Timers continue the round. */
+  private Next beginRound() {
+    if (inRound) {
+      return Next.idle();
     }
+    var round = targets.values().stream().filter(target -> periodHasPassed || target.due).toList();
+    if (periodHasPassed) {
+      periodHasPassed = false;
+      sender.after(Duration.ofMillis(Math.max(PERIOD.toMillis(), PERIOD_PER_PEER.toMillis() * round.size())), () -> {
+        periodHasPassed = true;
+        sender.wake();
+      });
+    }
+    if (!round.isEmpty()) {
+      inRound = true;
+      nonce = random.nextLong();
+      for (var target : round) {
+        target.directResponse = false;
+        target.tunnelResponses = 0;
+      }
+      sendRequests(round, round, 0);
+    }
+    return Next.idle();
   }
 
-  private void probe(List<Target> due) throws InterruptedException {
-    nonce = random.nextLong();
-    due.forEach(target -> {
-      target.directResponse = false;
-      target.tunnelResponses.set(0);
-    });
-    var pending = new ArrayList<>(due);
-    for (int attempt = 0; !pending.isEmpty(); attempt++) {
+  private void sendRequests(List<Target> round, List<Target> pending, int attempt) {
+    try {
       for (var target : pending) {
         send(target, Path.DIRECT, REQUEST, nonce);
         if (attempt > 0) {
           send(target, Path.TUNNEL, REQUEST, nonce);
         }
       }
-      Thread.sleep(ATTEMPT);
-      int sent = attempt + 1;
-      pending.removeIf(target -> target.directResponse || sent >= attempts(target));
+    } finally {
+      sender.after(ATTEMPT, () -> continueRound(round, pending, attempt + 1));
     }
-    due.forEach(this::decide);
+  }
+
+  private void continueRound(List<Target> round, List<Target> asked, int sent) {
+    var pending = asked.stream().filter(target -> !target.directResponse && sent < attempts(target)).toList();
+    if (pending.isEmpty()) {
+      inRound = false;
+      sender.wake(); // Other peers may have become due during the round.
+      round.forEach(this::decide);
+    } else {
+      sendRequests(round, pending, sent);
+    }
   }
 
   private static int attempts(Target target) {
-    boolean wouldLeaveDirect = target.path.equals(Optional.of(Path.DIRECT)) && target.tunnelResponses.get() > 0;
+    boolean wouldLeaveDirect = target.path.equals(Optional.of(Path.DIRECT)) && target.tunnelResponses > 0;
     return wouldLeaveDirect ? ATTEMPTS_BEFORE_LEAVING_DIRECT : ATTEMPTS;
   }
 
   private void decide(Target target) {
     var before = target.path;
-    if (target.directResponse || target.tunnelResponses.get() >= TUNNEL_RESPONSES_MIN) {
+    if (target.directResponse || target.tunnelResponses >= TUNNEL_RESPONSES_MIN) {
       target.path = Optional.of(target.directResponse ? Path.DIRECT : Path.TUNNEL);
     }
     target.due = false;
@@ -246,7 +268,7 @@ final class PathProbe implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    sender.interrupt();
+    sender.cancel();
     sockets.values().forEach(DatagramSocket::close);
   }
 }

@@ -66,7 +66,7 @@ public final class PodNetwork implements AutoCloseable {
     this.nodes = nodes;
     this.reporter = reporter;
     this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
-    this.routing = new Routing(tools, clock, rounds::news);
+    this.routing = new Routing(tools, rounds::news);
     this.wireGuard = new WireGuard(tools, settings.client(), clock);
     this.table = new NetworkTable(tools, hostPorts);
     this.firewall = new HostFirewall(tools, settings.state());

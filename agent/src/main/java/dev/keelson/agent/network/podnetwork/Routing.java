@@ -5,7 +5,6 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,9 +55,9 @@ final class Routing implements AutoCloseable {
   }
 
   /** @param changed runs when the probe has a new result; it must not block */
-  Routing(Tools tools, InstantSource clock, Runnable changed) {
+  Routing(Tools tools, Runnable changed) {
     this.tools = tools;
-    this.probe = new PathProbe(tools, clock, changed);
+    this.probe = new PathProbe(tools, changed);
     this.probeRoutes = new ProbeRoutes(tools);
   }
 

@@ -3,6 +3,10 @@ package dev.keelson.agent.network.proxy;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.proxy.plan.ProxyEndpoint;
 import dev.keelson.base.GoDialer;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Task;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -16,7 +20,9 @@ import java.util.Optional;
  * close them. Without its conntrack entry, the next packet of such a connection reaches a live server, which resets it.
  *
  * <p>A server that is shutting down or overloaded leaves too, but still responds. Without the entry, its response would
- * be lost, and the client would wait until its next TCP keep-alive. So a machine that is up gets time. Any thread.
+ * be lost, and the client would wait until its next TCP keep-alive. So a machine that is up gets time.
+ *
+ * <p>Each server that has left has a worker "departed server". All methods are for any thread.
  */
 final class DepartedServers implements AutoCloseable {
   /** Longer than a server takes to finish its requests at a shutdown. */
@@ -27,7 +33,7 @@ final class DepartedServers implements AutoCloseable {
 
   private final Duration grace;
   private final Flows flows;
-  private final Map<ProxyEndpoint, Thread> waiting = new HashMap<>();
+  private final Map<ProxyEndpoint, Worker> waiting = new HashMap<>();
 
   /** Deletes the entries that these arguments select. */
   interface Flows {
@@ -41,23 +47,36 @@ final class DepartedServers implements AutoCloseable {
 
   /** Takes the plans of that Service before and after a change. Does not block. */
   synchronized void update(List<PortPlan> before, List<PortPlan> after) {
-    waiting.values().removeIf(thread -> !thread.isAlive());
+    waiting.values().removeIf(Worker::hasEnded);
     var present = after.stream().flatMap(plan -> plan.answering().stream()).toList();
-    present.forEach(server -> Optional.ofNullable(waiting.remove(server)).ifPresent(Thread::interrupt));
+    present.forEach(server -> Optional.ofNullable(waiting.remove(server)).ifPresent(Worker::cancel));
     for (var plan : before) {
       plan.answering().stream().filter(server -> !present.contains(server)).forEach(server -> waiting.computeIfAbsent(
-          server, _ -> Thread.ofVirtual().name("departed server").start(() -> disconnect(plan, server))));
+          server, _ -> Workers.SYSTEM.named("departed server").start(new Departure(plan, server))));
     }
   }
 
-  private void disconnect(PortPlan plan, ProxyEndpoint server) {
-    try {
-      Thread.sleep(isUp(server) ? grace : Duration.ZERO); // also notices an interrupt of the probe
+  /** The first run probes the server, and the second ends its connections. */
+  private final class Departure implements Task {
+    private final PortPlan plan;
+    private final ProxyEndpoint server;
+    private boolean probed;
+
+    Departure(PortPlan plan, ProxyEndpoint server) {
+      this.plan = plan;
+      this.server = server;
+    }
+
+    @Override
+    public Next run() throws InterruptedException {
+      if (!probed) {
+        probed = true;
+        return isUp(server) ? Next.after(grace) : Next.now();
+      }
       for (var flow : StaleFlows.to(plan, server)) {
         flows.forget(flow);
       }
-    } catch (InterruptedException returned) {
-      Thread.currentThread().interrupt();
+      return Next.done();
     }
   }
 
@@ -72,6 +91,6 @@ final class DepartedServers implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    waiting.values().forEach(Thread::interrupt);
+    waiting.values().forEach(Worker::cancel);
   }
 }

@@ -1,5 +1,8 @@
 package dev.keelson.agent.network.proxy;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.serving.accept.Acceptor;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A minimal HTTP server for health checks, which closes the connection after each response. If the port is in use, it
- * retries until the port is free.
+ * retries on a worker until the port is free. This object's lock guards the socket; all methods are for any thread.
  */
 public final class HealthPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthPort.class);
@@ -33,7 +36,7 @@ public final class HealthPort implements AutoCloseable {
 
   private final InetSocketAddress address;
   private final Function<String, Answer> answers;
-  private final Thread opener;
+  private final Worker opener = Workers.SYSTEM.named("health port opener").firstAfter(PAUSE).build(this::retry);
   private Optional<ServerSocket> connections = Optional.empty();
   private boolean closed;
 
@@ -62,7 +65,6 @@ public final class HealthPort implements AutoCloseable {
   private HealthPort(InetSocketAddress address, Function<String, Answer> answers) {
     this.address = address;
     this.answers = answers;
-    this.opener = Thread.ofVirtual().name("opener of health port " + address.getPort()).unstarted(this::openLater);
   }
 
   /**
@@ -91,19 +93,13 @@ public final class HealthPort implements AutoCloseable {
     }
   }
 
-  private void openLater() {
-    boolean taken = true;
-    while (taken) {
-      try {
-        Thread.sleep(PAUSE);
-        listen();
-        taken = false;
-      } catch (IOException still) {
-        LOG.debug("Still cannot listen on {}: {}", address, still.getMessage());
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+  private Next retry() {
+    try {
+      listen();
+      return Next.done();
+    } catch (IOException still) {
+      LOG.debug("Still cannot listen on {}: {}", address, still.getMessage());
+      return Next.after(PAUSE);
     }
   }
 
@@ -129,7 +125,7 @@ public final class HealthPort implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    opener.interrupt();
+    opener.cancel();
     try {
       if (connections.isPresent()) {
         connections.get().close();

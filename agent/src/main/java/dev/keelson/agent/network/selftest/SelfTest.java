@@ -3,7 +3,9 @@ package dev.keelson.agent.network.selftest;
 import dev.keelson.agent.network.selftest.SelfTestSettings.Scope;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.agent.node.readiness.Readiness;
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the checks again and again, and makes the node NotReady while some keep failing. A test that cannot run is only
- * logged: that says nothing about pods, and NotReady evicts them.
+ * logged: that says nothing about pods, and NotReady evicts them. The worker "self-test" owns all fields.
  */
 public final class SelfTest implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SelfTest.class);
@@ -40,7 +42,8 @@ public final class SelfTest implements AutoCloseable {
   private final Readiness readiness;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final Thread thread = Worker.thread("self-test", this::run);
+  private final Worker worker =
+      Workers.SYSTEM.named("self-test").cleanUp(this::release).build(() -> Next.after(step()));
   private Optional<TestPods> pods = Optional.empty();
   private Optional<PodBridge> attached = Optional.empty();
   private int failedRounds;
@@ -70,20 +73,8 @@ public final class SelfTest implements AutoCloseable {
   public static SelfTest start(SelfTestSettings settings, Start start, Readiness readiness, InstantSource clock,
       RandomGenerator random) {
     var test = new SelfTest(settings, start, readiness, clock, random);
-    test.thread.start();
+    test.worker.start();
     return test;
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(step());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    } finally {
-      release();
-    }
   }
 
   /** Returns the pause before the next step. */
@@ -217,6 +208,6 @@ public final class SelfTest implements AutoCloseable {
   /** The namespaces are removed soon afterwards. */
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

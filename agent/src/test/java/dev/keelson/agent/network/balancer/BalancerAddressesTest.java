@@ -19,6 +19,7 @@ import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
@@ -28,6 +29,7 @@ import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +38,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +50,7 @@ class BalancerAddressesTest {
   private static final String STATUS =
       "{loadBalancer: {ingress: [{ip: '%s'}]}, conditions: [{type: 'keelson.dev/Announced', status: 'True'}]}";
 
-  private static final long POLL_NANOS = 50_000_000;
+  private static final Wait POLL = Wait.forever().every(Duration.ofMillis(50));
 
   private final MemoryApi api = new MemoryApi();
   private final TestNetwork network = new TestNetwork();
@@ -209,9 +210,7 @@ class BalancerAddressesTest {
   /** A stopped agent could not give the address back when the owner returns. */
   private void stopStandIn(String address, int owner, BalancerAddresses successor) throws Exception {
     var successorsDevice = new Device(network.machine(3 - owner).tools());
-    while (successor.probedHolder(address).isEmpty() || !successorsDevice.present().isEmpty()) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    POLL.until(() -> successor.probedHolder(address).isPresent() && successorsDevice.present().isEmpty());
     network.machine(owner).tools().run("tc", "qdisc", "add", "dev", "eth0", "root", "pfifo", "limit", "0");
     awaitKnown(address, 3 - owner);
     successor.close();
@@ -220,9 +219,7 @@ class BalancerAddressesTest {
 
   /** The owner's node stays Ready and notices nothing, so only its successor's probes can move the address. */
   private void pullCableAndPlugItIn(String address, int owner, BalancerAddresses successor) throws Exception {
-    while (successor.probedHolder(address).isEmpty()) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    POLL.until(() -> successor.probedHolder(address).isPresent());
     var successorsDevice = new Device(network.machine(3 - owner).tools());
     assertEquals(Set.of(), successorsDevice.present());
     var tools = network.machine(owner).tools();
@@ -232,18 +229,14 @@ class BalancerAddressesTest {
     System.out.printf("%s moved %d ms after its node was cut off%n", address, (System.nanoTime() - start) / 1_000_000);
 
     tools.run("tc", "qdisc", "del", "dev", "eth0", "root");
-    while (!successorsDevice.present().isEmpty()) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    POLL.until(() -> successorsDevice.present().isEmpty());
     awaitKnown(address, owner);
   }
 
   /** Nothing is sent meanwhile that would ask for the address. */
   private void awaitKnown(String address, int machine) throws Exception {
     var card = card(machine);
-    while (!known(address).equals(card)) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    POLL.until(() -> known(address).equals(card));
   }
 
   /** Until a machine has the address, the kernel tells who asks after three seconds that there is no way. */

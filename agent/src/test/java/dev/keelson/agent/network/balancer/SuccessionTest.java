@@ -9,10 +9,12 @@ import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Service;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +25,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three nodes that all stay Ready, one address, and a fourth machine as their gateway. */
 class SuccessionTest {
+  private static final Wait POLL = Wait.forever().every(Duration.ofMillis(50));
   private static final String ADDRESS = "10.99.0.200";
   private static final String SPEC = "{type: 'LoadBalancer', ports: [{port: 80}]}";
   private static final String STATUS = """
@@ -69,9 +71,7 @@ class SuccessionTest {
     var line = Shares.line(ADDRESS, Service.create(), List.of(), Set.of("1", "2", "3"));
     owner = Integer.parseInt(line.get(0));
     first = Integer.parseInt(line.get(1));
-    while (agents.values().stream().filter(agent -> agent.probedHolder(ADDRESS).isPresent()).count() < 2) {
-      LockSupport.parkNanos(50_000_000);
-    }
+    POLL.until(() -> agents.values().stream().filter(agent -> agent.probedHolder(ADDRESS).isPresent()).count() >= 2);
   }
 
   @AfterEach
@@ -107,14 +107,14 @@ class SuccessionTest {
   }
 
   @Test
-  void an_owner_that_reaches_no_endpoint_leaves_the_address_to_its_successor() {
+  void an_owner_that_reaches_no_endpoint_leaves_the_address_to_its_successor() throws Exception {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
     Objects.requireNonNull(agents.get(owner)).follow(Set.of("" + first), Set.of());
     awaitAnnouncer(first);
   }
 
   @Test
-  void the_node_with_the_only_endpoint_takes_the_address_when_it_cannot_reach_the_owner() {
+  void the_node_with_the_only_endpoint_takes_the_address_when_it_cannot_reach_the_owner() throws Exception {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
     Objects.requireNonNull(agents.get(first)).follow(Set.of("" + owner), Set.of());
     awaitAnnouncer(first);
@@ -159,9 +159,7 @@ class SuccessionTest {
     awaitAnnouncer(first);
 
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + owner + "'").put(api);
-    while (!announced.contains(first + " for " + ownersCard)) {
-      LockSupport.parkNanos(50_000_000);
-    }
+    POLL.until(() -> announced.contains(first + " for " + ownersCard));
   }
 
   private void note(int machine, byte[] arp) {
@@ -185,15 +183,11 @@ class SuccessionTest {
 
   private void awaitOwnersAddresses(Set<String> expected) throws Exception {
     var device = new Device(network.machine(owner).tools());
-    while (!device.present().equals(expected)) {
-      LockSupport.parkNanos(50_000_000);
-    }
+    POLL.until(() -> device.present().equals(expected));
   }
 
-  private void awaitAnnouncer(int machine) {
-    while (!announcers.contains(machine)) {
-      LockSupport.parkNanos(50_000_000);
-    }
+  private void awaitAnnouncer(int machine) throws InterruptedException {
+    POLL.until(() -> announcers.contains(machine));
   }
 
   /** Returns when the machine has sent enough of these frames to have acted on their silence. */
@@ -201,10 +195,13 @@ class SuccessionTest {
     var wire = network.wire().tools();
     wire.feed("table bridge count { chain c { type filter hook prerouting priority 0; iifname %s %s counter; }; }"
         .formatted(port(machine), match), "nft", "-f", "-");
-    while (Integer.parseInt(wire.run("nft", "list", "table", "bridge", "count")
-        .replaceFirst("(?s).*packets (\\d+).*", "$1")) < PROBES) {
+    POLL.until(() -> {
+      var counter = wire.run("nft", "list", "table", "bridge", "count");
+      if (Integer.parseInt(counter.replaceFirst("(?s).*packets (\\d+).*", "$1")) >= PROBES) {
+        return true;
+      }
       now = now.plusSeconds(60); // so that an owner repeats its announcement
-      LockSupport.parkNanos(50_000_000);
-    }
+      return false;
+    });
   }
 }

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.sample.SampleReporter;
+import dev.keelson.base.worker.SteppedWorkers;
+import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,7 +33,7 @@ class RuleSyncTest {
       }
     };
     try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), Duration.ofMillis(10), () -> Instant.EPOCH,
-        reports.reporter())) {
+        reports.reporter(), Workers.SYSTEM)) {
       rounds.news();
       rounds.begin(CompletableFuture.completedFuture(null));
       assertTrue(reports.nextHealth().startsWith("failing: its rules were not written within"));
@@ -65,6 +69,48 @@ class RuleSyncTest {
       long first = began.take();
       rounds.news();
       assertTrue(began.take() - first >= pause.toNanos());
+    }
+  }
+
+  @Test
+  void a_change_does_not_shorten_the_pause_after_a_failure_and_rules_are_checked_at_rest() {
+    var workers = new SteppedWorkers();
+    var calls = new ArrayList<String>();
+    var work = new RuleSync.Work() {
+      @Override
+      public void apply() {
+        calls.add("apply");
+        if (calls.size() == 1) {
+          throw new IllegalStateException("a bug");
+        }
+      }
+
+      @Override
+      public void rewrite() {
+        calls.add("rewrite");
+      }
+
+      @Override
+      public boolean isIntact() {
+        calls.add("check");
+        return true;
+      }
+    };
+    try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), Duration.ofHours(1), () -> Instant.EPOCH,
+        new SampleReporter().reporter(), workers)) {
+      rounds.begin(CompletableFuture.completedFuture(null));
+      workers.advance(Duration.ofSeconds(2));
+      assertEquals(List.of("check"), calls);
+      calls.clear();
+      rounds.news();
+      workers.runDue();
+      rounds.news();
+      workers.advance(Duration.ofMillis(1_999));
+      assertEquals(List.of("apply"), calls);
+      workers.advance(Duration.ofMillis(1));
+      assertEquals(List.of("apply", "apply"), calls);
+      workers.advance(Duration.ofSeconds(2));
+      assertEquals(List.of("apply", "apply", "check"), calls);
     }
   }
 

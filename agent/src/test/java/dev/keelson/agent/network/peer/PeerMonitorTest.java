@@ -38,7 +38,6 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -256,7 +255,7 @@ class PeerMonitorTest {
           () -> Instant.EPOCH, new SampleReporter().reporter()));
       CompletableFuture.allOf(routes.ready(), proxy.ready()).get();
       var last = new AtomicReference<Set<Network>>(Set.of());
-      monitors.add(start(PeerMonitor.start(settings, informer, routes.ready(), InstantSource.system(),
+      monitors.add(start(PeerMonitor.start(settings, informer, routes.ready(),
           SystemTime.CLOCK, new PeerMonitor.Listener(routes::checkPath, peers -> {
             var unreachable = peers.silentNetworks();
             if (name.equals("m1") && !unreachable.equals(last.getAndSet(unreachable))) {
