@@ -1,6 +1,7 @@
 package dev.keelson.agent.cgroup;
 
 import dev.keelson.base.file.Mount;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.pod.QosClass;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -15,8 +16,7 @@ import java.util.stream.Stream;
 /** Removes the control groups of pods from every hierarchy, including those that only the container runtime uses. */
 public final class CgroupRemoval {
   /** A group is busy for a moment after its last process was killed. */
-  private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int ATTEMPTS = 100;
+  private static final Wait WHILE_BUSY = Wait.atMost(Duration.ofSeconds(5)).every(Duration.ofMillis(50));
 
   private final List<Path> hierarchies;
   private final SliceUnits units;
@@ -103,20 +103,17 @@ public final class CgroupRemoval {
   private boolean removeEverywhere(String path) throws IOException, InterruptedException {
     boolean gone = true;
     for (var root : hierarchies) {
-      gone &= remove(root.resolve(path));
+      gone &= WHILE_BUSY.until(() -> tryRemove(root.resolve(path)));
     }
     return gone;
   }
 
-  private static boolean remove(Path group) throws IOException, InterruptedException {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      try {
-        ControlFiles.remove(group);
-        return true;
-      } catch (FileSystemException busy) {
-        Thread.sleep(PAUSE);
-      }
+  private static boolean tryRemove(Path group) throws IOException {
+    try {
+      ControlFiles.remove(group);
+      return true;
+    } catch (FileSystemException busy) {
+      return false;
     }
-    return false;
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.agent.cgroup;
 import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,17 +43,11 @@ record SliceUnits(Path run, Systemctl systemctl) {
 
   private static String execute(List<String> arguments) throws IOException {
     var command = Stream.concat(Stream.of("systemctl"), arguments.stream()).toArray(String[]::new);
+    var failures = new AtomicInteger();
     try {
-      for (int attempt = 1; ; attempt++) {
-        try {
-          return Tools.HERE.run(command);
-        } catch (ToolFailure failed) {
-          if (attempt == ATTEMPTS) {
-            throw failed;
-          }
-          Thread.sleep(PAUSE);
-        }
-      }
+      return Wait.forever().every(PAUSE).retrying(
+          failed -> failed instanceof ToolFailure && failures.incrementAndGet() < ATTEMPTS,
+          () -> Tools.HERE.run(command));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while running " + String.join(" ", command));

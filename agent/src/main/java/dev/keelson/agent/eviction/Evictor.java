@@ -2,8 +2,9 @@ package dev.keelson.agent.eviction;
 
 import dev.keelson.agent.eviction.PodEviction.Eviction;
 import dev.keelson.agent.node.Pressure;
-import dev.keelson.base.time.Backoff;
-import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,23 +15,23 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Monitors the node's resources, and chooses the pods to evict. */
+/**
+ * Monitors the node's resources, and chooses the pods to evict. The worker "evictor" owns the state; {@link #metrics}
+ * is for any thread.
+ */
 public final class Evictor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Evictor.class);
 
   /** Kubelet's monitoring interval. */
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
-  private static final Backoff BACKOFF = new Backoff(PERIOD, PERIOD);
   private static final String REASON = "Evicted";
 
   private final PodEviction podEviction;
   private final Ending ending;
   private final Consumer<Set<Pressure>> pressed;
   private final InstantSource clock;
-  private final WorkQueue<String> due;
-  private final Thread worker;
-  /** Owned by the evictor's thread. */
+  private final Worker worker = Workers.SYSTEM.named("evictor").retryAfter(PERIOD).build(this::look);
   private Set<Pressure> pressures = Set.of();
 
   /** Stops pods. Called by the evictor's thread; must not block. */
@@ -45,8 +46,6 @@ public final class Evictor implements AutoCloseable {
     this.ending = ending;
     this.pressed = pressed;
     this.clock = clock;
-    this.due = new WorkQueue<>(clock, BACKOFF);
-    this.worker = Thread.ofVirtual().name("evictor").unstarted(this::run);
   }
 
   /**
@@ -58,24 +57,11 @@ public final class Evictor implements AutoCloseable {
   public static Evictor start(LocalNodeView node, EvictionPolicy policy, Ending ending, Consumer<String> reclaiming,
       Consumer<Set<Pressure>> pressed, InstantSource clock) {
     var evictor = new Evictor(new PodEviction(node, policy, reclaiming), ending, pressed, clock);
-    evictor.due.add(REASON);
     evictor.worker.start();
     return evictor;
   }
 
-  private void run() {
-    try {
-      for (var key = due.take(); key.isPresent(); key = due.take()) {
-        look();
-        due.done(key.get());
-        due.addAfter(key.get(), PERIOD);
-      }
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void look() {
+  private Next look() {
     try {
       podEviction.look(clock.instant()).forEach(this::evict);
     } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next round
@@ -86,6 +72,7 @@ public final class Evictor implements AutoCloseable {
       pressures = Set.copyOf(now);
       pressed.accept(pressures);
     }
+    return Next.after(PERIOD);
   }
 
   private void evict(Eviction eviction) {
@@ -99,7 +86,6 @@ public final class Evictor implements AutoCloseable {
 
   @Override
   public void close() {
-    due.close();
-    worker.interrupt();
+    worker.cancel();
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.grpc;
 
+import dev.keelson.base.worker.Threads;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
@@ -18,7 +19,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -30,7 +30,7 @@ final class ServerConnections implements AutoCloseable {
   private static final int REQUEST_BYTES_MAX = 64 << 10;
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-  private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService calls = Threads.executor("grpc call");
   private final Semaphore room = new Semaphore(CONNECTIONS_MAX);
   private final Listener listener = new Listener();
   private final Server server;

@@ -1,5 +1,6 @@
 package dev.keelson.agent.grpc;
 
+import dev.keelson.base.worker.Threads;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** A gRPC channel to a Unix socket. It connects at the first call, and again when the connection was lost. */
@@ -26,7 +26,7 @@ public final class UnixChannel implements AutoCloseable {
   private static final int IDLE_DAYS = 30;
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-  private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService callbacks = Threads.executor("grpc callback");
   private final ManagedChannel channel;
 
   public UnixChannel(Path socket, int responseBytesMax) {

@@ -1,7 +1,9 @@
 package dev.keelson.agent.grpc;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -19,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves gRPC on a Unix socket. Until the first client connects, it costs a socket and a virtual thread. If the socket
- * cannot be created, or another process listens on it, the server keeps trying.
+ * cannot be created, or another process listens on it, the server keeps trying. The worker "unix server" accepts
+ * the connections, and each call runs on a thread of its own.
  */
 public final class UnixServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UnixServer.class);
@@ -27,7 +30,8 @@ public final class UnixServer implements AutoCloseable {
 
   private final Path socket;
   private final Services services;
-  private final Thread worker = Worker.thread("unix server", this::run);
+  private final Worker worker = Workers.SYSTEM.named("unix server").retryAfter(RETRY).build(this::listen);
+  private boolean failureReported;
 
   /** What a server offers. */
   public interface Services {
@@ -49,22 +53,17 @@ public final class UnixServer implements AutoCloseable {
     return server;
   }
 
-  private void run() {
-    try {
-      for (boolean reported = false; ; reported = true) {
-        try (var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-          bind(listener);
-          serve(listener);
-        } catch (IOException failed) {
-          if (!reported && !Thread.currentThread().isInterrupted()) {
-            LOG.warn("Failed to listen on {}; will retry: {}", socket, Causes.of(failed));
-          }
-        }
-        Thread.sleep(RETRY);
+  private Next listen() {
+    try (var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      bind(listener);
+      serve(listener);
+    } catch (IOException failed) {
+      if (!failureReported && !Thread.currentThread().isInterrupted()) {
+        LOG.warn("Failed to listen on {}; will retry: {}", socket, Causes.of(failed));
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+      failureReported = true;
     }
+    return Next.retry();
   }
 
   private void bind(ServerSocketChannel listener) throws IOException {
@@ -100,6 +99,6 @@ public final class UnixServer implements AutoCloseable {
   /** The socket's file stays, as after a crash; the next server replaces it. */
   @Override
   public void close() {
-    Worker.stop(worker);
+    worker.close();
   }
 }

@@ -1,11 +1,13 @@
 package dev.keelson.agent.linux;
 
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -70,11 +72,11 @@ public final class MachineProcesses {
 
   private static List<ProcessHandle> await(Collection<ProcessHandle> processes, Duration limit)
       throws InterruptedException {
-    var running = processes.stream().filter(MachineProcesses::runs).toList();
-    for (long i = 0; !running.isEmpty() && i < limit.dividedBy(POLL); i++) {
-      Thread.sleep(POLL);
-      running = running.stream().filter(MachineProcesses::runs).toList();
-    }
+    var running = new ArrayList<ProcessHandle>(processes);
+    var _ = Wait.atMost(limit).every(POLL).until(() -> {
+      running.removeIf(process -> !runs(process));
+      return running.isEmpty();
+    });
     return running;
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.agent.linux;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ public final class NetworkNamespace implements AutoCloseable {
   /** The namespace is a property of a kernel thread, so no other task may ever run on that thread. */
   private static <T> T onOwnThread(Work<T> work) throws IOException {
     var result = new CompletableFuture<T>();
-    var thread = Thread.ofPlatform().daemon().name("network namespace").start(() -> {
+    var thread = Threads.startPlatform("network namespace", () -> {
       try {
         result.complete(work.run());
       } catch (IOException | RuntimeException | Error failed) {

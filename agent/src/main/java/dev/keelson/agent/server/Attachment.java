@@ -2,12 +2,15 @@ package dev.keelson.agent.server;
 
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Attaches clients to the main process of a container.
@@ -35,16 +38,12 @@ final class Attachment {
   /** Where the runtime attaches a client; it says so when the container has ended. */
   URI open(ContainerReference containerReference, PodContainer container, Ends ends)
       throws IOException, InterruptedException {
-    var uri = open(container, ends);
-    for (int i = 0; i < LOOKS && isYoung(containerReference) && hasSpoken(container.log()); i++) {
-      Thread.sleep(PAUSE);
-      uri = open(container, ends);
-    }
-    return uri;
-  }
-
-  private URI open(PodContainer container, Ends ends) throws IOException {
-    return streams.attach(container.id(), ends.stdin(), ends.stdout(), ends.stderr(), ends.tty());
+    var looks = new AtomicInteger();
+    return Wait.forever().every(PAUSE).<URI, IOException>untilPresent(() -> {
+      var uri = streams.attach(container.id(), ends.stdin(), ends.stdout(), ends.stderr(), ends.tty());
+      boolean mayExit = looks.getAndIncrement() < LOOKS && isYoung(containerReference) && hasSpoken(container.log());
+      return mayExit ? Optional.empty() : Optional.of(uri);
+    }).orElseThrow();
   }
 
   private boolean isYoung(ContainerReference containerReference) {

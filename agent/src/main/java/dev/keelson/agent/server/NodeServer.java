@@ -1,6 +1,7 @@
 package dev.keelson.agent.server;
 
 import dev.keelson.agent.volume.job.VolumeService;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.client.review.AccessReviews;
@@ -17,11 +18,10 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** The node's HTTP server, while it is running. */
+/** The node's HTTP server, while it is running. Each request has a thread; all methods are for any thread. */
 public final class NodeServer implements AutoCloseable {
   /** Volume jobs contain CA certificates and lists of snapshots. */
   private static final int BODY_BYTES_MAX = 1 << 20;
@@ -58,7 +58,7 @@ public final class NodeServer implements AutoCloseable {
     var certificates = new ClientCertificates(authorities::get, clock);
     var visitors = new ClientAuthentication(() -> certificates, client, clock);
     var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
-    var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("node-api-", 0).factory());
+    var threads = Threads.executor("node-api");
     var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
       var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),

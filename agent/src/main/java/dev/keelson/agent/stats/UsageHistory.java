@@ -2,6 +2,9 @@ package dev.keelson.agent.stats;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.agent.cgroup.Usage;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +17,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's CPU and memory usage in the last hour, in memory. Thread-safe. */
+/**
+ * The node's CPU and memory usage in the last hour, in memory. The worker "usage-history" adds the readings, and any
+ * thread may read them. The lock guards them.
+ */
 public final class UsageHistory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UsageHistory.class);
   private static final Duration PERIOD = Duration.ofSeconds(30);
@@ -27,7 +33,7 @@ public final class UsageHistory implements AutoCloseable {
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Reading> readings = new ArrayDeque<>();
-  private final Thread sampler = Thread.ofVirtual().name("usage-history").unstarted(this::run);
+  private final Worker sampler = Workers.SYSTEM.named("usage-history").build(this::run);
 
   /** Reads the usage of the whole node. */
   @FunctionalInterface
@@ -48,15 +54,9 @@ public final class UsageHistory implements AutoCloseable {
     return history;
   }
 
-  private void run() {
-    try {
-      while (true) {
-        sample();
-        Thread.sleep(PERIOD);
-      }
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
+  private Next run() {
+    sample();
+    return Next.after(PERIOD);
   }
 
   void sample() {
@@ -111,6 +111,6 @@ public final class UsageHistory implements AutoCloseable {
 
   @Override
   public void close() {
-    sampler.interrupt();
+    sampler.cancel();
   }
 }

@@ -19,6 +19,8 @@ import dev.keelson.agent.volume.job.Link;
 import dev.keelson.agent.volume.job.Surroundings;
 import dev.keelson.agent.volume.job.VolumeJobs;
 import dev.keelson.base.file.SearchPath;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -57,7 +59,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -112,7 +113,7 @@ final class VolumeMoveTest {
     shell("a", CONTENT);
     var identity = identity();
     authorities = List.of(identity.chain().getLast());
-    var threads = parts.add(Executors.newVirtualThreadPerTaskExecutor());
+    var threads = parts.add(Threads.executor("call"));
     var address = ListenAddress.secure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         Tls.of(identity.key(), identity.chain(), authorities));
     var server = parts.add(HttpServer.open(List.of(address), List.of(), call -> threads.execute(() -> serve(call)),
@@ -240,9 +241,7 @@ final class VolumeMoveTest {
     assertTrue(Files.exists(note));
     isDeleted = true;
     source.volumeChanged(Optional.of(volume), Optional.empty());
-    while (Files.exists(note)) {
-      Thread.sleep(10);
-    }
+    Wait.forever().every(Duration.ofMillis(10)).until(() -> !Files.exists(note));
   }
 
   @Test
@@ -370,9 +369,7 @@ final class VolumeMoveTest {
   }
 
   private static void awaitFile(Path file) throws InterruptedException {
-    while (!Files.exists(file)) {
-      Thread.sleep(10);
-    }
+    Wait.forever().every(Duration.ofMillis(10)).until(() -> Files.exists(file));
   }
 
   private VolumeJobs start(String node) throws IOException {

@@ -1,5 +1,9 @@
 package dev.keelson.agent.linux.systemd;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -10,30 +14,30 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks that the agent is not hung, for systemd's watchdog and for the health port. A check that returns has passed,
  * however long it took: a slow machine only delays the message, and systemd's timeout decides when that is too long.
+ *
+ * <p>The worker "watchdog" sends the messages. All methods are for any thread.
  */
 public final class Watchdog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
   private static final Duration PERIOD_MAX = Duration.ofSeconds(15);
 
-  private final Thread thread = Thread.ofPlatform().daemon().name("watchdog").unstarted(this::run);
-  private final Optional<Duration> timeout;
-  private final Runnable alive;
+  private final Optional<Worker> worker;
   private volatile Runnable check = () -> { };
 
   private Watchdog(Optional<Duration> timeout, Runnable alive) {
-    this.timeout = timeout;
-    this.alive = alive;
+    this.worker = timeout.map(
+        limit -> Workers.SYSTEM.named("watchdog").onPlatformThread().build(() -> checkAndNotify(limit, alive)));
   }
 
   /**
-   * Starts a thread if there is a timeout.
+   * Starts the worker if there is a timeout.
    *
    * @param timeout the unit's WatchdogSec
    * @param alive sends the message to systemd
    */
   public static Watchdog start(Optional<Duration> timeout, Runnable alive) {
     var watchdog = new Watchdog(timeout, alive);
-    timeout.ifPresent(_ -> watchdog.thread.start());
+    watchdog.worker.ifPresent(Worker::start);
     return watchdog;
   }
 
@@ -54,30 +58,22 @@ public final class Watchdog implements AutoCloseable {
 
   /** On a virtual thread, like most of the agent's work, so that a stuck scheduler is noticed too. */
   private Thread startCheck() {
-    return Thread.ofVirtual().name("liveness check").start(check);
+    return Threads.start("liveness check", check);
   }
 
-  private void run() {
-    var limit = timeout.orElseThrow();
-    var period = Collections.min(List.of(limit.dividedBy(4), PERIOD_MAX));
-    try {
-      while (true) {
-        var checking = startCheck();
-        if (!checking.join(limit.dividedBy(2))) {
-          LOG.error("The agent has not responded for {} s; systemd restarts it after {} s (WatchdogSec)",
-              limit.dividedBy(2).toSeconds(), limit.toSeconds());
-          checking.join();
-        }
-        alive.run();
-        Thread.sleep(period);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next checkAndNotify(Duration limit, Runnable alive) throws InterruptedException {
+    var checking = startCheck();
+    if (!checking.join(limit.dividedBy(2))) {
+      LOG.error("The agent has not responded for {} s; systemd restarts it after {} s (WatchdogSec)",
+          limit.dividedBy(2).toSeconds(), limit.toSeconds());
+      checking.join();
     }
+    alive.run();
+    return Next.after(Collections.min(List.of(limit.dividedBy(4), PERIOD_MAX)));
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.ifPresent(Worker::cancel);
   }
 }

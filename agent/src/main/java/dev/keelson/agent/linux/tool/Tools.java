@@ -1,6 +1,7 @@
 package dev.keelson.agent.linux.tool;
 
 import dev.keelson.agent.linux.NetworkNamespace;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ public final class Tools {
     });
     try {
       // A thread of its own: a program that complains before it has read everything would wait for us, and we for it.
-      Thread.ofVirtual().name("input of " + command[0]).start(() -> write(process.getOutputStream(), input));
+      Threads.start("input of " + command[0], () -> write(process.getOutputStream(), input));
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       int code = process.waitFor();
       if (code != 0) {

@@ -1,6 +1,7 @@
 package dev.keelson.agent.server.stream;
 
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.BlockingWebSocket;
 import java.io.IOException;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ final class Channels {
   }
 
   void run() throws InterruptedException {
-    var copyInput = Thread.ofVirtual().name("passage").start(this::copyInput);
+    var copyInput = Threads.start("passage", this::copyInput);
     socket.close(copyOutput() ? BlockingWebSocket.NORMAL : BlockingWebSocket.INTERNAL_ERROR);
     line.close(); // The other thread may be waiting to write to it.
     copyInput.join();

@@ -1,5 +1,6 @@
 package dev.keelson.agent.server.stream;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.BlockingWebSocket;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,7 +12,7 @@ final class MessageStream {
   private MessageStream() {}
 
   static void run(BlockingWebSocket socket, RuntimeConnection line) throws InterruptedException {
-    var copyInput = Thread.ofVirtual().name("passage").start(() -> copyInput(socket, line));
+    var copyInput = Threads.start("passage", () -> copyInput(socket, line));
     var piece = new byte[PIECE_BYTES];
     try {
       for (int read = line.input().read(piece); read >= 0; read = line.input().read(piece)) {

@@ -1,5 +1,6 @@
 package dev.keelson.agent.server.stream;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.Tunnel;
 import java.io.IOException;
 import java.util.function.ObjIntConsumer;
@@ -22,7 +23,7 @@ final class Pipe {
   /** @param observer gets each piece of the client and its length before the runtime does */
   static void run(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer, Output output)
       throws InterruptedException {
-    var copyInput = Thread.ofVirtual().name("passage").start(() -> copyInput(client, runtime, observer));
+    var copyInput = Threads.start("passage", () -> copyInput(client, runtime, observer));
     try (client; runtime) {
       output.copy();
     } catch (IOException over) {

@@ -2,6 +2,7 @@ package dev.keelson.agent.linux.tool;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;
@@ -38,8 +39,8 @@ public final class Answerer implements AutoCloseable {
   public static Answerer start(Space space, String name, InetSocketAddress address) throws IOException {
     var answerer = new Answerer(name, space.inside(() -> new ServerSocket(address.getPort(), 0, address.getAddress())),
         space.inside(() -> new DatagramSocket(address)));
-    Thread.ofPlatform().daemon().start(answerer::answerConnections);
-    Thread.ofPlatform().daemon().start(answerer::answerDatagrams);
+    Threads.startPlatform("answerer", answerer::answerConnections);
+    Threads.startPlatform("answerer", answerer::answerDatagrams);
     return answerer;
   }
 

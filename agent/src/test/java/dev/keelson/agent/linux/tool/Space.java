@@ -1,5 +1,6 @@
 package dev.keelson.agent.linux.tool;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -64,7 +65,7 @@ public record Space(String name) {
   /** What the work returns, done by a thread that stands here and ends afterwards. */
   public <T> T inside(Callable<T> work) throws IOException {
     var result = new CompletableFuture<T>();
-    Thread.ofPlatform().daemon().name("in " + name).start(() -> {
+    Threads.startPlatform("in " + name, () -> {
       try {
         enter();
         result.complete(work.call());

@@ -3,6 +3,7 @@ package dev.keelson.agent.server.stream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.base.worker.Threads;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -39,7 +40,7 @@ final class FakeRuntime implements AutoCloseable {
   private final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
 
   FakeRuntime() throws IOException {
-    Thread.ofVirtual().start(this::accept);
+    Threads.start("runtime", this::accept);
   }
 
   URI place(String path) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.HttpCall;
@@ -48,7 +49,7 @@ final class StreamProxyTest {
   private final FakeRuntime runtime = new FakeRuntime();
   private final HttpServer server = HttpServer.open(
       ListenAddress.plain(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), List.of(),
-      call -> Thread.ofVirtual().start(() -> answer(call)), HttpServerLimits.DEFAULT, CallMetrics.NONE, Runnable::run);
+      call -> Threads.start("call", () -> answer(call)), HttpServerLimits.DEFAULT, CallMetrics.NONE, Runnable::run);
 
   StreamProxyTest() throws IOException {}
 
@@ -192,7 +193,7 @@ final class StreamProxyTest {
       assertFalse(asked.contains("secret"), asked);
       var much = new byte[300_000];
       new Random(1).nextBytes(much);
-      var sending = Thread.ofVirtual().start(() -> write(out, much));
+      var sending = Threads.start("sender", () -> write(out, much));
       assertArrayEquals(much, socket.getInputStream().readNBytes(much.length));
       sending.join();
     }
