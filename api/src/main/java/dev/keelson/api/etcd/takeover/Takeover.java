@@ -221,12 +221,14 @@ public final class Takeover {
 
   /** The command is idempotent, so it can be retried. */
   private void untilDone(Supplier<CompletableFuture<?>> step) {
+    boolean completed = false;
     while (!stopped.isDone()) {
+      if (completed) {
+        return;
+      }
       try {
         CompletableFuture.anyOf(step.get(), stopped).join();
-        if (!stopped.isDone()) {
-          return;
-        }
+        completed = true;
       } catch (CompletionException transientFailure) {
         refuseHopeless(transientFailure.getCause());
         LOG.info("waiting for the other members: {}", String.valueOf(transientFailure.getMessage()));
