@@ -6,6 +6,8 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.HostName;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -29,7 +31,10 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs an API server, from reading its keys to the exit code. */
+/**
+ * Runs an API server, from reading its keys to the exit code. The main thread runs it. The shutdown hook closes the
+ * parts, unless {@code hasEnded} shows that the main thread does.
+ */
 final class ApiProgram {
   private static final Logger LOG = LoggerFactory.getLogger(ApiProgram.class);
 
@@ -71,7 +76,7 @@ final class ApiProgram {
   int run(LogSettings log, StoreOpening opening) throws Exception {
     Logs.start(log.level(), log.outputs(), log.json());
     Headroom.maintain();
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
+    Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(this::stop));
     try {
       // A wrong flag is reported before the store has joined its cluster.
       var _ = flags.settings(storeAddresses);
@@ -85,7 +90,7 @@ final class ApiProgram {
       opened.complete(server);
       inside.start(server, keys, parts);
       server.routes().complete();
-      parts.add(renewal.start());
+      parts.add(renewal.start(Workers.SYSTEM));
       LOG.atInfo().addKeyValue("addresses", server.addresses()).log("Serving securely");
       LOG.info("ready to serve client requests");
       new Supervisor(System.getenv()).ready();
@@ -182,7 +187,7 @@ final class ApiProgram {
   /** Whether everything was closed in time. */
   static boolean close(Closer parts) {
     try {
-      return Thread.ofPlatform().name("close").daemon().start(parts::close).join(STOP_MAX);
+      return Threads.startPlatform("close", parts::close).join(STOP_MAX);
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
       return false;

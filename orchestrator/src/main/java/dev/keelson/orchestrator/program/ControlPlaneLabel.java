@@ -2,13 +2,13 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
-import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.time.Duration;
@@ -30,28 +30,21 @@ record ControlPlaneLabel(ApiClient client, String name, List<String> addresses) 
 
   /** Closing the result stops it. */
   AutoCloseable start() {
-    return Thread.ofVirtual().name("control-plane-label").start(this::run)::interrupt;
-  }
-
-  private void run() {
     var key = ObjectKey.of(name);
     var selection = Selection.ofFields("metadata.name=" + name);
-    try (var queue = new WorkQueue<ObjectKey>(SystemTime.CLOCK, BACKOFF);
-        var informer = TypedInformer.start(client, Node.TYPE, selection, SystemRandom.seeded())) {
-      var _ = informer.listen((_, after) -> after.filter(this::needsLabel).ifPresent(_ -> queue.add(key)));
-      while (queue.take().isPresent()) {
-        try {
+    var informer = TypedInformer.start(client, Node.TYPE, selection, SystemRandom.seeded());
+    var worker = Workers.SYSTEM.named("control-plane-label").backoff(BACKOFF)
+        .onFailure(failed ->
+            LOG.warn("Failed to add the label {} to node {}; will retry: {}", LABEL, name, Causes.of(failed)))
+        .start(() -> {
           informer.lister().get(key).ifPresent(this::reconcile);
-          queue.forget(key);
-        } catch (RuntimeException failed) {
-          LOG.warn("Failed to add the label {} to node {}; will retry: {}", LABEL, name, Causes.of(failed));
-          queue.addAfterFailure(key);
-        }
-        queue.done(key);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+          return Next.idle();
+        });
+    var _ = informer.listen((_, after) -> after.filter(this::needsLabel).ifPresent(_ -> worker.wake()));
+    return () -> {
+      worker.cancel();
+      informer.close();
+    };
   }
 
   void reconcile(Node node) {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks the certificates daily and when the clock has been set, because those that were issued with a wrong clock are
- * not valid with the right one. One thread.
+ * not valid with the right one. The worker "key-renewal" owns all fields.
  */
 final class KeyRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(KeyRenewal.class);
@@ -40,19 +41,8 @@ final class KeyRenewal {
   }
 
   /** Closing the result stops the checks. */
-  AutoCloseable start() {
-    return Thread.ofVirtual().name("key-renewal").start(this::run)::interrupt;
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        tick();
-        Thread.sleep(TICK);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  AutoCloseable start(Workers workers) {
+    return workers.named("key-renewal").repeat(TICK, this::tick)::cancel;
   }
 
   void tick() {

@@ -4,6 +4,7 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.GoDialer;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * Updates a node's annotation {@link NodeIps#BEHIND_NAT} whenever its agent opens a tunnel to this server. An outage
  * can look like NAT, so the check is repeated while the annotation exists. A repeated check can only remove it, so that
  * servers which disagree do not keep overwriting each other.
+ *
+ * <p>The worker "nat-detector" runs the checks. Other threads only add to {@code queue} and {@code opened}.
  */
 final class NatDetector {
   private static final Logger LOG = LoggerFactory.getLogger(NatDetector.class);
@@ -51,7 +54,8 @@ final class NatDetector {
 
   /** Closing the result stops it. */
   AutoCloseable start() {
-    return Thread.ofVirtual().name("nat-detector").start(this::run)::interrupt;
+    return Workers.SYSTEM.named("nat-detector").cleanUp(queue::close)
+        .repeat(Duration.ZERO, () -> queue.take().ifPresent(this::reconcile))::cancel;
   }
 
   /** Any thread; does not block. */
@@ -61,29 +65,22 @@ final class NatDetector {
     queue.add(node);
   }
 
-  private void run() {
-    try (queue) {
-      for (var next = queue.take(); next.isPresent(); next = queue.take()) {
-        var name = next.get();
-        boolean isNew = opened.remove(name);
-        try {
-          if (client.find(Node.TYPE, ObjectKey.of(name)).filter(node -> check(node, isNew)).isPresent()) {
-            queue.addAfterFailure(name);
-          } else {
-            queue.forget(name);
-          }
-        } catch (RuntimeException failed) {
-          if (isNew) {
-            opened.add(name);
-          }
-          LOG.warn("Failed to record whether node {} is behind NAT; will retry: {}", name, Causes.of(failed));
-          queue.addAfterFailure(name);
-        }
-        queue.done(name);
+  private void reconcile(String name) {
+    boolean isNew = opened.remove(name);
+    try {
+      if (client.find(Node.TYPE, ObjectKey.of(name)).filter(node -> check(node, isNew)).isPresent()) {
+        queue.addAfterFailure(name);
+      } else {
+        queue.forget(name);
       }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+    } catch (RuntimeException failed) {
+      if (isNew) {
+        opened.add(name);
+      }
+      LOG.warn("Failed to record whether node {} is behind NAT; will retry: {}", name, Causes.of(failed));
+      queue.addAfterFailure(name);
     }
+    queue.done(name);
   }
 
   /** Returns whether the check must be repeated. */

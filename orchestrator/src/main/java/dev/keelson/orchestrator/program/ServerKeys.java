@@ -6,6 +6,8 @@ import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.base.Causes;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.operations.certs.ExpiryWarnings;
@@ -37,7 +39,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
         .addTo(server, started.member().reports(), client, url, SystemTime.CLOCK);
     var name = settings.member().name();
     var events = closing.add(EventWriter.start(client, SystemTime.CLOCK)).recorder(new EventSource("keelson", name));
-    closing.add(new ExpiryWarnings(name, certificates, events, SystemTime.CLOCK).start());
+    closing.add(new ExpiryWarnings(name, certificates, events, SystemTime.CLOCK).start(Workers.SYSTEM));
   }
 
   private static Optional<String> olderMember(ServerStart.Started started) {
@@ -58,7 +60,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
           } catch (IOException down) {
             // It has no report.
           }
-        }, Thread::startVirtualThread)).toList().forEach(CompletableFuture::join);
+        }, work -> Threads.start("member-report", work))).toList().forEach(CompletableFuture::join);
     return reports;
   }
 

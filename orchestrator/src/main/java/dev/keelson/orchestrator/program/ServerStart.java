@@ -7,6 +7,8 @@ import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.HostName;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.operations.encryption.ServerEncryption;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,7 +149,7 @@ final class ServerStart {
       // Also before there is a leader: the peers reject a certificate that was issued with a wrong clock.
       var renewal = new KeyRenewal(SystemTime.CLOCK, () -> peerKeys.ensure(settings));
       peerKeys.ensure(settings);
-      closing.add(renewal.start());
+      closing.add(renewal.start(Workers.SYSTEM));
       var ended = new CompletableFuture<Ending>();
       var member = closing.add(repair.start(() -> RunningMember.start(
           settings.forServer(options.autoRepair()), StoreExposure.reservation(options.insecureClientUrls()),
@@ -257,17 +260,20 @@ final class ServerStart {
 
   /** Like the wait for a quorum, this has no limit: the store may be electing a leader. */
   private static void retry(Started started, String what, Step step) throws IOException, InterruptedException {
-    for (var reported = ""; !started.ended().isDone(); Thread.sleep(PAUSE)) {
+    var reported = new AtomicReference<>("");
+    var _ = Wait.forever().every(PAUSE).until(() -> {
+      if (started.ended().isDone()) {
+        throw new UserError(started.ended().join().sentence());
+      }
       try {
         step.run();
-        return;
+        return true;
       } catch (Refusal refused) {
-        if (!refused.text().equals(reported)) {
-          reported = refused.text();
-          LOG.info("Waiting to {}: {}", what, reported);
+        if (!refused.text().equals(reported.getAndSet(refused.text()))) {
+          LOG.info("Waiting to {}: {}", what, refused.text());
         }
+        return false;
       }
-    }
-    throw new UserError(started.ended().join().sentence());
+    });
   }
 }

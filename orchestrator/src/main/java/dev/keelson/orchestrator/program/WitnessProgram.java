@@ -4,6 +4,8 @@ import dev.keelson.api.etcd.Supervisor;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.operations.join.WitnessToken;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
 import dev.keelson.orchestrator.operations.upgrade.ServerUpgrades;
@@ -38,7 +40,7 @@ final class WitnessProgram {
   /** Votes until a signal or a fault ends the process, and returns the exit code. */
   int run(ServerStart start) throws InterruptedException {
     Logs.start(settings.log().level(), settings.log().outputs(), settings.log().json());
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::close));
+    Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(this::close));
     Ending reason;
     try {
       var started = start.openWitness(parts);
@@ -62,7 +64,7 @@ final class WitnessProgram {
     var kubeconfig = new WitnessKubeconfig(started.member(), data,
         new PkiDirectory(certDir, new Issuer(clock, new SecureRandom()), clock),
         flags.adminKubeconfig(certDir));
-    parts.add(new KeyRenewal(clock, kubeconfig::renew).start());
+    parts.add(new KeyRenewal(clock, kubeconfig::renew).start(Workers.SYSTEM));
     parts.add(kubeconfig.start());
     started.handover().onChange(kubeconfig::renew);
     parts.add(WitnessToken.follow(started.store(), certDir, started.handover()));

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.keelson.base.worker.SteppedWorkers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,22 @@ final class KeyRenewalTest {
     fails = false;
     assertEquals(2, checksAfter(Duration.ofMinutes(1)));
     assertEquals(2, checksAfter(Duration.ofMinutes(1)));
+  }
+
+  @Test
+  void the_worker_notices_a_new_day_within_a_tick_until_it_is_closed() throws Exception {
+    var workers = new SteppedWorkers();
+    var running = renewal.start(workers);
+    workers.runDue();
+    now = now.plus(Duration.ofDays(1));
+    workers.advance(Duration.ofSeconds(9));
+    assertEquals(0, checks);
+    workers.advance(Duration.ofSeconds(1));
+    assertEquals(1, checks);
+    running.close();
+    now = now.plus(Duration.ofDays(1));
+    workers.advance(Duration.ofMinutes(1));
+    assertEquals(1, checks);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program.monitor;
 
 import dev.keelson.base.HostName;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
@@ -28,7 +29,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +118,7 @@ public final class MonitorFlags {
 
   private MonitorAccess access(MonitorPages pages, ApiClient client, InstantSource clock, RandomGenerator random,
       Closer parts) throws IOException {
-    var threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("monitor-", 0).factory());
+    var threads = Threads.executor("monitor");
     parts.add(threads::shutdownNow);
     var users = users(client, clock, random, parts);
     return new MonitorAccess(

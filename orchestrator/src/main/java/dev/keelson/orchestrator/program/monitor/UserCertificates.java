@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The CAs for client certificates, which the API servers publish in a ConfigMap that an informer watches. Empty until
- * it has been read.
+ * it has been read. The informer's thread replaces them, and any thread may read them.
  */
 final class UserCertificates implements Supplier<ClientCertificates>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UserCertificates.class);

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program.store;
 
 import dev.keelson.api.etcd.browse.Responder;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.AnswerStream;
@@ -59,7 +60,7 @@ final class PendingResponse implements Responder {
 
     @Override
     public void onDisconnect(Runnable disconnected) {
-      Thread.startVirtualThread(disconnected);
+      Threads.start("store-disconnect", disconnected);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.backup;
 
 import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.shared.Records;
 import java.io.Closeable;
@@ -217,14 +218,11 @@ public final class BackupState {
     var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       giveToServer(file);
-      for (long retries = limit.dividedBy(LOCK_RETRY); !tryLock(channel); retries--) {
-        if (retries <= 0) {
-          channel.close();
-          return Optional.empty();
-        }
-        Thread.sleep(LOCK_RETRY);
+      if (Wait.atMost(limit).every(LOCK_RETRY).until(() -> tryLock(channel))) {
+        return Optional.of(channel);
       }
-      return Optional.of(channel);
+      channel.close();
+      return Optional.empty();
     } catch (IOException | InterruptedException | RuntimeException failed) {
       channel.close();
       throw failed;

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.backup;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -39,7 +40,7 @@ record Meanwhile(BackupLocks locks, Duration first, Duration period, Task saveSt
   <T> T await(Callable<T> work) throws IOException, InterruptedException {
     boolean wasLocked = locks.leaveStore();
     var task = new FutureTask<>(work);
-    Thread.ofPlatform().name("backup volumes").daemon().start(task);
+    Threads.startPlatform("backup volumes", task);
     try {
       for (var wait = first; ; wait = period) {
         try {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a server takes a backup. It goes by the time of the last good one, which is on disk, so restarts do not
- * postpone the next. One thread calls {@link #tick}; any may read.
+ * postpone the next. The worker "backup" calls {@link #tick}; any thread may read.
  */
 final class Schedule {
   private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.backup;
 
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.event.EventSource;
 import dev.keelson.orchestrator.client.event.EventType;
@@ -47,25 +48,15 @@ public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String na
     member.reports().extend(report::addTo);
     server.work().add(report.families());
     if (flags.interval().isPositive()) {
-      // Not a virtual thread: it compresses and reads RocksDB for a long time.
-      var thread = Thread.ofPlatform().daemon().name("backup").start(() -> run(schedule, client));
-      closing.add(thread::interrupt);
-    }
-  }
-
-  private void run(Schedule schedule, RestClient client) {
-    try {
-      while (true) {
-        Thread.sleep(TICK.compareTo(schedule.interval()) < 0 ? TICK : schedule.interval());
-        try {
-          files.ensureSecret(client);
-          schedule.tick();
-        } catch (RuntimeException failed) {
-          LOG.warn("Failed to check whether a backup is due; will retry", failed);
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      var pause = TICK.compareTo(schedule.interval()) < 0 ? TICK : schedule.interval();
+      // It needs a platform thread, because it compresses and reads RocksDB for a long time.
+      var worker = Workers.SYSTEM.named("backup").onPlatformThread().firstAfter(pause)
+          .onFailure(failed -> LOG.warn("Failed to check whether a backup is due; will retry", failed))
+          .repeat(pause, () -> {
+            files.ensureSecret(client);
+            schedule.tick();
+          });
+      closing.add(worker::cancel);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.backup;
 
 import dev.keelson.api.etcd.backup.StoreState;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
 import dev.keelson.orchestrator.operations.backup.file.Contents;
 import dev.keelson.orchestrator.operations.backup.file.UnlockedBackup;
@@ -28,7 +29,8 @@ public record TrialRestore(Path scratch, DiskSpace space) {
       space.require(scratch, GROWTH * backup.bytes());
     }
     var directory = Files.createTempDirectory(scratch, "keelson-rehearsal-");
-    var onSignal = Thread.ofPlatform().unstarted(() -> deleteQuietly(directory)); // it is not encrypted
+    // The restored store is not encrypted, so a signal must not leave it behind.
+    var onSignal = Threads.platformFactory("rehearsal-cleanup").newThread(() -> deleteQuietly(directory));
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
       unlocked.extractStore(directory.resolve("store"));

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.certs;
 
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -22,17 +23,8 @@ public record ExpiryWarnings(
   private static final Duration PERIOD = Duration.ofMinutes(50);
 
   /** Checks now and then regularly, until the result is closed. */
-  public AutoCloseable start() {
-    return Thread.ofVirtual().name("expiry-warnings").start(() -> {
-      try {
-        while (true) {
-          check();
-          Thread.sleep(PERIOD);
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    })::interrupt;
+  public AutoCloseable start(Workers workers) {
+    return workers.named("expiry-warnings").repeat(PERIOD, this::check)::cancel;
   }
 
   void check() {

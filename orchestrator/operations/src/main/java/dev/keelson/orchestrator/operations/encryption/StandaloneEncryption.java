@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.encryption;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.encryption.Encryption;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.status.Refusal;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,16 +35,17 @@ public final class StandaloneEncryption {
     if (encryption.config().equals(EncryptionConfig.NONE)) {
       return encryption.store();
     }
-    for (; ; Thread.sleep(PAUSE)) {
+    return Wait.forever().every(PAUSE).untilPresent(() -> {
       try {
         encryption.missingKey().ifPresent(sentence -> {
           throw new UserError(sentence);
         });
         flags.follow(encryption, _ -> {}, closing);
-        return encryption.store();
+        return Optional.<ObjectStore>of(encryption.store());
       } catch (Refusal silent) {
         LOG.info("Waiting for the store: {}", silent.text());
+        return Optional.<ObjectStore>empty();
       }
-    }
+    }).orElseThrow();
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prepares the repair of a running member: keeps the peers' URLs outside the store, and notices damage that only fails
- * reads. Such a member still votes, so it exits only if the cluster would replace it. Has a thread of its own.
+ * reads. Such a member still votes, so it exits only if the cluster would replace it.
+ *
+ * <p>After the first check, the worker "damage-watch" writes all fields. Reports read {@code obstacle} on any thread.
  */
 final class DamageWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DamageWatch.class);
@@ -38,18 +41,9 @@ final class DamageWatch {
   AutoCloseable start() {
     member.reports().extend(this::report);
     check();
-    var thread = Thread.ofVirtual().name("damage-watch").start(() -> {
-      try {
-        while (true) {
-          Thread.sleep(PERIOD);
-          check();
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    var worker = Workers.SYSTEM.named("damage-watch").firstAfter(PERIOD).repeat(PERIOD, this::check);
     return () -> {
-      thread.interrupt();
+      worker.cancel();
       var _ = saveDamage(); // it may be the reason why the server exits
     };
   }

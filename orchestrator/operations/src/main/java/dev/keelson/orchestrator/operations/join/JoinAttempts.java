@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.join;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
@@ -15,6 +16,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +33,7 @@ final class JoinAttempts {
   /** Enough for an election, or for a server to restart. */
   private static final Duration FAILURE_PATIENCE = Duration.ofSeconds(45);
 
-  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Wait RETRIES = Wait.forever().every(Duration.ofMillis(250));
 
   private final JoinTicket ticket;
   private final InstantSource clock;
@@ -48,32 +50,33 @@ final class JoinAttempts {
 
   /** Throws {@link UserError} with the cluster's reason. */
   JoinGrant run(JoinRequest request) throws InterruptedException {
-    while (true) {
-      var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_PATIENCE);
-      try {
-        return ask(cluster, request);
-      } catch (Unreachable lost) {
-        pause("the connection to " + cluster.server() + " was lost: check that server, and try again", false);
-      }
+    return RETRIES.untilPresent(() -> connect(request)).orElseThrow();
+  }
+
+  private Optional<JoinGrant> connect(JoinRequest request) throws InterruptedException {
+    var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_PATIENCE);
+    var client = new ServerJoinClient(cluster, new SecureRandom());
+    try (var transport = cluster.connect()) {
+      return RETRIES.untilPresent(() -> ask(cluster, client, new RestClient(transport), request));
+    } catch (Unreachable lost) {
+      noteFailure("the connection to " + cluster.server() + " was lost: check that server, and try again", false);
+      return Optional.empty();
     }
   }
 
-  private JoinGrant ask(DiscoveredCluster cluster, JoinRequest request) throws InterruptedException {
-    var client = new ServerJoinClient(cluster, new SecureRandom());
-    try (var transport = cluster.connect()) {
-      while (true) {
-        try {
-          var answer = client.exchange(new RestClient(transport), JoinSession.MEMBER_PATH, Records.encode(request));
-          return Records.decode(answer, JoinGrant.class).orElseThrow(() -> new UserError("the response of "
-              + cluster.server() + " is malformed: use the same version of keelson on all servers"));
-        } catch (Refusal refused) {
-          boolean isQueued = refused.reason() == Reason.TOO_MANY_REQUESTS;
-          if (!isQueued && refused.code() < Reason.INTERNAL_ERROR.code()) {
-            throw new UserError(sentence(refused), refused);
-          }
-          pause(sentence(refused), isQueued);
-        }
+  private Optional<JoinGrant> ask(
+      DiscoveredCluster cluster, ServerJoinClient client, RestClient api, JoinRequest request) {
+    try {
+      var answer = client.exchange(api, JoinSession.MEMBER_PATH, Records.encode(request));
+      return Optional.of(Records.decode(answer, JoinGrant.class).orElseThrow(() -> new UserError("the response of "
+          + cluster.server() + " is malformed: use the same version of keelson on all servers")));
+    } catch (Refusal refused) {
+      boolean isQueued = refused.reason() == Reason.TOO_MANY_REQUESTS;
+      if (!isQueued && refused.code() < Reason.INTERNAL_ERROR.code()) {
+        throw new UserError(sentence(refused), refused);
       }
+      noteFailure(sentence(refused), isQueued);
+      return Optional.empty();
     }
   }
 
@@ -85,7 +88,8 @@ final class JoinAttempts {
         + refused.text() + "): check it with \"keelson status\" on a server, and try again";
   }
 
-  private void pause(String reason, boolean isQueued) throws InterruptedException {
+  /** Logs a new reason, or throws it if this server has waited for too long. */
+  private void noteFailure(String reason, boolean isQueued) {
     var now = clock.instant();
     if (isQueued) {
       lastHealthy = now;
@@ -97,6 +101,5 @@ final class JoinAttempts {
       LOG.atInfo().addKeyValue("reason", reason).log("Waiting to join");
       lastReason = reason;
     }
-    Thread.sleep(PAUSE);
   }
 }

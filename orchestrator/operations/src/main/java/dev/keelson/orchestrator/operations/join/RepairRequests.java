@@ -7,11 +7,13 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.DamagedMember;
 import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
+import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.base.Causes;
 import dev.keelson.orchestrator.operations.shared.Records;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,12 +29,16 @@ record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged,
 
   /** Sends {@link RepairAdmission#CHECK} or {@link RepairAdmission#REPLACE} to one after the other. */
   RepairAnswer send(String verb) throws IOException, DirectoryException {
-    var peers = files.peers().orElse(damaged.initialPeers());
+    return send(verb, damaged.identity(), damaged.initialPeers());
+  }
+
+  /** Sends the request for a member whose identity the caller has already read. */
+  RepairAnswer send(String verb, Identity identity, List<String> initialPeers) throws IOException {
+    var peers = files.peers().orElse(initialPeers);
     var obstacle = peers.isEmpty() ? Optional.of("it knows no other member") : obstacle();
     if (obstacle.isPresent()) {
       return RepairAnswer.refused(obstacle.get());
     }
-    var identity = damaged.identity();
     var path = "%s%s/%x/%x".formatted(RepairAdmission.PATH, verb, identity.clusterId(), identity.memberId());
     var reasons = new ArrayList<String>();
     for (var peer : peers) {

@@ -7,6 +7,7 @@ import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.operations.join.RepairFiles.Phase;
 import dev.keelson.orchestrator.operations.join.RepairFiles.Replacement;
 import dev.keelson.orchestrator.storage.ObjectStore;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -24,7 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces this server's member with a new one if its store or log is damaged. The data stays in place until the
  * cluster has added the new member and that is recorded on disk. A server that is killed before then asks again; one
- * that is killed later finishes from the record. From there on it is a {@link ServerJoin}. One thread.
+ * that is killed later finishes from the record. From there on it is a {@link ServerJoin}.
+ *
+ * <p>The starting thread runs it, except for {@link #noteFailure}.
  */
 public final class ServerRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRepair.class);
@@ -94,7 +98,7 @@ public final class ServerRepair {
   private void refuseWrongKeys(RepairAnswer refusal) throws IOException {
     var damage = files.damage().orElseThrow();
     if (DamagedMember.hasWrongKeys(damage) && requests.enabled() && !settings.cluster().forced()) {
-      throw new UserError(damage + ". This server cannot repair itself: " + refusal.reason()
+      throw new UserError(cannotRepair(damage, refusal)
           + ". To start with these keys, for example because a majority needs this server, set --auto-repair=false");
     }
   }
@@ -123,9 +127,13 @@ public final class ServerRepair {
     }
     var answer = replace(PATIENCE);
     if (!answer.allows()) {
-      throw new UserError(failure + ". This server cannot repair itself: " + answer.reason());
+      throw new UserError(cannotRepair(failure, answer));
     }
     return true;
+  }
+
+  private static String cannotRepair(String failure, RepairAnswer refusal) {
+    return failure + ". This server cannot repair itself: " + refusal.reason();
   }
 
   private RepairAnswer replace(Duration patience) throws IOException, DirectoryException, InterruptedException {
@@ -145,16 +153,19 @@ public final class ServerRepair {
 
   private RepairAnswer request(Duration patience) throws IOException, DirectoryException, InterruptedException {
     var end = clock.instant().plus(patience);
-    for (var reported = ""; ; Thread.sleep(PAUSE)) {
-      var answer = requests.send(RepairAdmission.REPLACE);
+    var identity = damaged.identity();
+    var initialPeers = damaged.initialPeers();
+    var reported = new AtomicReference<>("");
+    return Wait.forever().every(PAUSE).untilPresent(() -> {
+      var answer = requests.send(RepairAdmission.REPLACE, identity, initialPeers);
       if (answer.verdict() != RepairAnswer.Verdict.LATER || clock.instant().isAfter(end)) {
-        return answer;
+        return Optional.of(answer);
       }
-      if (!answer.reason().equals(reported)) {
-        reported = answer.reason();
-        LOG.warn("Waiting to repair this server: {}", reported);
+      if (!answer.reason().equals(reported.getAndSet(answer.reason()))) {
+        LOG.warn("Waiting to repair this server: {}", answer.reason());
       }
-    }
+      return Optional.<RepairAnswer>empty();
+    }).orElseThrow();
   }
 
   private void setAside(DataDirectory locked, Replacement replacement) throws IOException, DirectoryException {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /**
  * The cluster's one server token. It is in the store, so that it works at every server and can be replaced in one step.
  * There it is encrypted with the CA's private key: a snapshot of the store must not be enough to obtain that key.
+ *
+ * <p>Any thread may call it. The lock keeps the file and the store in step; {@link #read} does not wait for it.
  */
 final class ServerTokens {
   /** A server with an older token in its file would bring that token back. */

@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.operations.join;
 
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.status.Refusal;
@@ -15,7 +17,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the API objects for the tokens in a server's certificate directory. Any thread. */
+/**
+ * Creates the API objects for the tokens in a server's certificate directory. The lock keeps the worker
+ * "token-registration" and the threads of requests from publishing tokens out of order.
+ */
 public final class TokenRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(TokenRegistration.class);
 
@@ -55,20 +60,10 @@ public final class TokenRegistration {
 
   /** In the background, because a webhook that is down or a full store must not prevent a start. */
   AutoCloseable start() {
-    return Thread.ofVirtual().name("token-registration").start(this::registerUntilDone)::interrupt;
+    return Workers.SYSTEM.named("token-registration").backoff(BACKOFF).start(this::register)::cancel;
   }
 
-  private void registerUntilDone() {
-    try {
-      for (int failures = 1; !register(); failures++) {
-        Thread.sleep(BACKOFF.after(failures));
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private synchronized boolean register() {
+  private synchronized Next register() {
     try {
       if (hasNewKeys) {
         objects.get().replaceAuthorities();
@@ -87,10 +82,10 @@ public final class TokenRegistration {
       } else if (Files.exists(certDir.resolve(JoinToken.SERVER_FILE))) {
         LOG.warn("Not registering the server token: this server does not have the key of the cluster's CA");
       }
-      return true;
+      return Next.done();
     } catch (IOException | Refusal | UserError failed) {
       LOG.warn("Failed to register the join tokens in {}; will retry: {}", certDir, failed.getMessage());
-      return false;
+      return Next.retry();
     }
   }
 

@@ -3,6 +3,9 @@ package dev.keelson.orchestrator.operations.manifests;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Causes;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -14,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Scans the manifests directory, and starts the rest when it first has a file. It polls, because inotify reports
  * neither the targets of links nor changes on a network file system.
+ *
+ * <p>The worker "manifests" writes all fields. {@link #addTo} and {@link #close} are for any thread.
  */
 public final class ManifestWatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ManifestWatcher.class);
@@ -22,7 +27,8 @@ public final class ManifestWatcher implements AutoCloseable {
 
   private final ManifestServer server;
   /** A platform thread, because a file system that hangs would block the carrier of a virtual one. */
-  private final Thread thread = Thread.ofPlatform().daemon().name("manifests").unstarted(this::run);
+  private final Worker worker = Workers.SYSTEM.named("manifests").onPlatformThread().firstAfter(Limits.SCAN_PERIOD)
+      .build(() -> Next.after(Limits.SCAN_PERIOD.multipliedBy(1 + scan() / FILES_PER_PERIOD)));
   private volatile @Nullable PassSchedule schedule;
   private String token = "";
   /** Whether the token is on disk. */
@@ -45,18 +51,8 @@ public final class ManifestWatcher implements AutoCloseable {
 
   public static ManifestWatcher start(ManifestServer server) {
     var watcher = new ManifestWatcher(server);
-    watcher.thread.start();
+    watcher.worker.start();
     return watcher;
-  }
-
-  private void run() {
-    try {
-      for (int files = 0; ; files = scan()) {
-        Thread.sleep(Limits.SCAN_PERIOD.multipliedBy(1 + files / FILES_PER_PERIOD));
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Returns the number of files. */
@@ -104,7 +100,7 @@ public final class ManifestWatcher implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
     var running = schedule;
     if (running != null) {
       running.close();

@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a pass when the directory or an inventory has changed, and when something has to be retried. */
+/**
+ * Runs a pass when the directory or an inventory has changed, and when something has to be retried. The worker
+ * "manifests" owns the fields, except that the informer sets {@code isDue} and any thread reads {@code states}.
+ */
 final class PassSchedule implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PassSchedule.class);
   private static final Backoff RETRIES = new Backoff(Limits.SCAN_PERIOD, Limits.RETRY_DELAY_MAX);

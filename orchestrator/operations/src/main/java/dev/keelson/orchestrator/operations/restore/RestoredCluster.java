@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.offline.Successor;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.operations.shared.Records;
 import dev.keelson.orchestrator.server.ApiServer;
@@ -64,24 +66,18 @@ public record RestoredCluster(Path dataDirectory) {
    */
   public AutoCloseable announce(ApiServer server) throws IOException {
     var due = Records.read(file(), Unannounced.class);
-    return due.isEmpty() ? () -> { } : Thread.ofVirtual().name("restore-notice")
-        .start(() -> publish(new RestoreNotice(server.client(User.SERVER)), due.get().revision()))::interrupt;
+    return due.isEmpty() ? () -> { } : Workers.SYSTEM.named("restore-notice").backoff(BACKOFF)
+        .start(() -> publish(new RestoreNotice(server.client(User.SERVER)), due.get().revision()))::cancel;
   }
 
-  private void publish(RestoreNotice notice, long revision) {
+  private Next publish(RestoreNotice notice, long revision) {
     try {
-      for (int failures = 1; ; failures++) {
-        try {
-          notice.publish(revision);
-          Files.deleteIfExists(file());
-          return;
-        } catch (IOException | Refusal failed) {
-          LOG.warn("Failed to tell the nodes that the cluster was restored; will retry: {}", failed.getMessage());
-        }
-        Thread.sleep(BACKOFF.after(failures));
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      notice.publish(revision);
+      Files.deleteIfExists(file());
+      return Next.done();
+    } catch (IOException | Refusal failed) {
+      LOG.warn("Failed to tell the nodes that the cluster was restored; will retry: {}", failed.getMessage());
+      return Next.retry();
     }
   }
 

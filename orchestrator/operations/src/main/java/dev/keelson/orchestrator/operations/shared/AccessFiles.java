@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.shared;
 
 import dev.keelson.base.Sha256;
 import dev.keelson.base.TextFile;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns if the servers' files for authentication, authorization and auditing differ. It cannot be an error, because the
- * files are changed on one server after the other. Each server records the digests of its own in the store. One thread.
+ * files are changed on one server after the other. Each server records the digests of its own in the store.
+ * The worker "access-files" owns all fields.
  */
 public final class AccessFiles {
   private static final Logger LOG = LoggerFactory.getLogger(AccessFiles.class);
@@ -48,22 +50,9 @@ public final class AccessFiles {
 
   /** Closing the result stops the comparisons. */
   public AutoCloseable start() {
-    return Thread.ofVirtual().name("access-files").start(this::run)::interrupt;
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(PERIOD);
-        try {
-          compare().forEach(LOG::warn);
-        } catch (IOException | RuntimeException failed) {
-          LOG.debug("Failed to compare the servers' access files; will retry", failed);
-        }
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+    return Workers.SYSTEM.named("access-files").firstAfter(PERIOD)
+        .onFailure(failed -> LOG.debug("Failed to compare the servers' access files; will retry", failed))
+        .repeat(PERIOD, () -> compare().forEach(LOG::warn))::cancel;
   }
 
   /** Warnings for the differences that were also there last time, and that have not been reported. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.operations.shared.Witnesses;
 import dev.keelson.orchestrator.registry.StoredPresence;
@@ -87,7 +88,7 @@ public final class MemberRoutes {
   }
 
   private CompletableFuture<ObjectNode> query(LocalMember other) {
-    return CompletableFuture.supplyAsync(() -> entry(other), Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(() -> entry(other), work -> Threads.start("member-report", work));
   }
 
   private ObjectNode entry(LocalMember other) {

@@ -50,8 +50,7 @@ public final class VolumeFindings implements Topic {
     for (var volume : volumes) {
       var node = PersistentVolumes.localNode(volume);
       if (node.isPresent() && volume.status().phase() == PersistentVolumePhase.BOUND) {
-        var claim = volume.spec().claimRef();
-        var entry = report.list("volumes").addObject().put("claim", claim.namespace() + "/" + claim.name())
+        var entry = report.list("volumes").addObject().put("claim", PersistentVolumes.claim(volume).toString())
             .put("node", node.get());
         entries.put(volume.name(), entry);
         var time = times.get(volume.name());

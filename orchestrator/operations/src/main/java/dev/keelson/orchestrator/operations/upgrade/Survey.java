@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.keelson.api.etcd.PeerRequests;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -125,9 +125,8 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
       return Observation.off(machine, version, "not Ready");
     }
     var path = "/api/v1/nodes/" + node.name() + "/proxy/upgrade";
-    var query = new FutureTask<>(() ->
+    var query = Threads.submit("upgrade-survey", () ->
         Observation.of(machine, Facts.of(notify ? client.post(path, RecordJson.write(Map.of())) : client.read(path))));
-    Thread.startVirtualThread(query);
     try {
       return query.get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {

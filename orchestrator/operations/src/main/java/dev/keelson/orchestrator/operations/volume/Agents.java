@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.volume;
 import dev.keelson.base.Causes;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -19,7 +20,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -33,6 +36,7 @@ public record Agents(RestClient client) {
   /** The backups of other volumes wait, so a job on a hanging mount must not last forever. */
   static final Duration STALL_MAX = Duration.ofHours(6);
 
+  private static final Duration SILENCE_POLL = Duration.ofSeconds(1);
   private static final int TEXT_MAX = 1_000;
 
   /** Why a request to an agent has no result. The message is meant for the user. */
@@ -107,32 +111,43 @@ public record Agents(RestClient client) {
     var shown = "";
     requireUp(node);
     while (true) {
+      var state = awaitResponse(node, job, heard, nanos);
+      if (state.state() == JobState.State.DONE) {
+        return state;
+      }
+      heard = nanos.getAsLong();
+      if (Duration.ofNanos(heard - began).compareTo(limit) > 0) {
+        throw new IOException("node " + node + " has not finished in " + GoDuration.format(limit) + " ("
+            + state.message() + "); raise --backup-volumes-timeout, or leave the claim out");
+      }
+      if (!state.message().isEmpty() && !state.message().equals(shown)) {
+        shown = state.message();
+        advanced = heard;
+        progress.accept(shown);
+      } else if (heard - advanced > STALL_MAX.toNanos()) {
+        throw new IOException("node " + node + " has made no progress for " + STALL_MAX.toHours() + " hours (" + shown
+            + "); check its disks and its access to the repository");
+      }
+    }
+  }
+
+  /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since it was heard. */
+  private JobState awaitResponse(String node, Job job, long heard, LongSupplier nanos)
+      throws IOException, InterruptedException {
+    var isRetry = new AtomicBoolean();
+    return Wait.forever().every(SILENCE_POLL).<JobState, IOException>untilPresent(() -> {
+      if (isRetry.getAndSet(true)) {
+        requireUp(node);
+      }
       try {
-        var state = poll(node, job);
-        if (state.state() == JobState.State.DONE) {
-          return state;
-        }
-        heard = nanos.getAsLong();
-        if (Duration.ofNanos(heard - began).compareTo(limit) > 0) {
-          throw new IOException("node " + node + " has not finished in " + GoDuration.format(limit) + " ("
-              + state.message() + "); raise --backup-volumes-timeout, or leave the claim out");
-        }
-        if (!state.message().isEmpty() && !state.message().equals(shown)) {
-          shown = state.message();
-          advanced = heard;
-          progress.accept(shown);
-        } else if (heard - advanced > STALL_MAX.toNanos()) {
-          throw new IOException("node " + node + " has made no progress for " + STALL_MAX.toHours() + " hours (" + shown
-              + "); check its disks and its access to the repository");
-        }
+        return Optional.of(poll(node, job));
       } catch (Silent silent) {
         if (nanos.getAsLong() - heard > SILENCE_MAX.toNanos()) {
           throw silent;
         }
-        Thread.sleep(Duration.ofSeconds(1));
-        requireUp(node);
+        return Optional.empty();
       }
-    }
+    }).orElseThrow();
   }
 
   public Inventory inventory(String node) throws IOException, InterruptedException {

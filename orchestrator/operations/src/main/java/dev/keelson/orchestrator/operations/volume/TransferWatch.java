@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Refusal;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Follows the transfer of a volume for a command. The message of an {@link IOException} is meant for the user. */
 record TransferWatch(ApiClient client, String volume, Consumer<String> progress) {
@@ -35,21 +37,30 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
 
   /** Empty if the volume or its annotation is gone. */
   Optional<Transfer> until(Predicate<Transfer> isReached) throws IOException, InterruptedException {
-    long heard = SystemTime.CLOCK.monotonicNanos();
-    long changed = heard;
-    Transfer shown = null;
-    while (true) {
+    var polls = new Polls();
+    var _ = Wait.forever().every(POLL).until(() -> polls.hasReached(isReached));
+    return Optional.ofNullable(polls.last);
+  }
+
+  /** Remembers what the polls of one wait have read, and when. */
+  private final class Polls {
+    private long heard = SystemTime.CLOCK.monotonicNanos();
+    private long changed = heard;
+    private @Nullable Transfer last;
+
+    boolean hasReached(Predicate<Transfer> isReached) throws IOException {
       try {
+        var shown = last;
         var now = TransferState.read(client, volume).map(TransferState::transfer).orElse(null);
         if (now != null && shown != null && !now.id().equals(shown.id())) {
           throw new IOException("another command has taken over volume " + volume + "; check \"keelson volumes\"");
         }
+        last = now;
         if (now == null || isReached.test(now)) {
-          return Optional.ofNullable(now);
+          return true;
         }
         heard = SystemTime.CLOCK.monotonicNanos();
         if (!now.equals(shown)) {
-          shown = now;
           changed = heard;
           progress.accept(describe(now));
         } else if (heard - changed > Agents.SILENCE_MAX.toNanos()) {
@@ -62,7 +73,7 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
               + "); the servers continue, so repeat the command to see the result", failed);
         }
       }
-      Thread.sleep(POLL);
+      return false;
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
 import dev.keelson.orchestrator.pki.CertificateForm;
 import dev.keelson.orchestrator.pki.KeyFlags;
@@ -18,7 +19,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the administrator's kubeconfig of a witness valid, and pointed at a current server. Any thread. */
+/**
+ * Keeps the administrator's kubeconfig of a witness valid, and pointed at a current server. The worker
+ * "witness-kubeconfig" chooses the server, and any thread may call {@link #renew}. The lock guards the file.
+ */
 public final class WitnessKubeconfig {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessKubeconfig.class);
   /** While the members stay the same, a turn only reads their list from memory. */
@@ -41,7 +45,9 @@ public final class WitnessKubeconfig {
 
   /** Follows the cluster's members until the result is closed. */
   public AutoCloseable start() {
-    return Thread.ofVirtual().name("witness-kubeconfig").start(this::run)::interrupt;
+    return Workers.SYSTEM.named("witness-kubeconfig")
+        .onFailure(failed -> LOG.warn("Failed to update {}; will retry: {}", file, Causes.of(failed)))
+        .repeat(PERIOD, this::refresh)::cancel;
   }
 
   /** Replaces certificates that are about to expire, or whose CA was rotated. */
@@ -51,19 +57,9 @@ public final class WitnessKubeconfig {
     }
   }
 
-  private void run() {
-    try {
-      for (; ; Thread.sleep(PERIOD)) {
-        try {
-          choose(directory.refresh(member.members().listLocally().join().stream()
-              .filter(other -> other.id() != member.members().selfId() && !other.learner()).toList()));
-        } catch (IOException | RuntimeException failed) {
-          LOG.warn("Failed to update {}; will retry: {}", file, Causes.of(failed));
-        }
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  private void refresh() throws IOException {
+    choose(directory.refresh(member.members().listLocally().join().stream()
+        .filter(other -> other.id() != member.members().selfId() && !other.learner()).toList()));
   }
 
   private synchronized void choose(List<String> urls) throws IOException {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 /**
  * The servers as the store sees their members. Only the store's leader reports a loss: it is in contact with a
  * majority, so two servers that merely cannot reach each other do not take Leases from each other.
+ * Any thread may call it.
  */
 public final class StoreServers implements Servers {
   private final LocalMembers members;

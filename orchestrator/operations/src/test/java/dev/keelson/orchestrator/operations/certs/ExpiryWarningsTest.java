@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.certs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.worker.SteppedWorkers;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.pki.AuthorityRotation;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -61,6 +62,21 @@ final class ExpiryWarningsTest {
     assertTrue(warnings(3621, Map.of()).getFirst().endsWith("rotate-ca --finish\""));
     SharedKeyFiles.change(pki, rotation.retire(SharedKeyFiles.read(pki)));
     assertEquals(List.of(), warnings(3621, Map.of()));
+  }
+
+  @Test
+  void warnings_are_repeated_before_their_events_expire() throws Exception {
+    now = BEGIN.plus(Duration.ofDays(3621));
+    var messages = new ArrayList<String>();
+    var workers = new SteppedWorkers();
+    var running = new ExpiryWarnings("a", new ServerCertificates(pki, _ -> Optional.empty()),
+        (_, _, _, message) -> messages.add(message), () -> now).start(workers);
+    workers.runDue();
+    assertEquals(2, messages.size());
+    workers.advance(Duration.ofMinutes(59));
+    assertEquals(4, messages.size());
+    running.close();
+    assertTrue(workers.isIdle());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.operations.restore.volume;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +34,7 @@ public record Holdings(Map<String, Inventory> inventories, Set<String> down, Map
     var found = new Holdings(new ConcurrentSkipListMap<>(), new TreeSet<>(), new ConcurrentSkipListMap<>(),
         ConcurrentHashMap.newKeySet());
     var nodes = client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages());
-    try (var queries = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
+    try (var queries = Threads.executor("volume-inventory", AT_ONCE)) {
       for (var node : nodes) {
         if (Agents.isUp(node)) {
           queries.execute(() -> found.query(client, node.name()));

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.restore.volume;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
@@ -23,6 +24,7 @@ import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class MissingVolumes {
   private final List<LocalClaim> started = new ArrayList<>();
   private final List<List<LocalClaim>> groups = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
+  private List<String> shownNodes = List.of();
 
   public MissingVolumes(Restoring restoring, InstantSource clock) {
     this(restoring, clock, Optional.empty());
@@ -93,19 +96,20 @@ public final class MissingVolumes {
   /** Waits for nodes that may be reconnecting. */
   private Holdings settle(List<LocalClaim> claims) throws InterruptedException {
     var end = clock.instant().plus(PATIENCE);
+    return Wait.forever().every(POLL).untilPresent(() -> settled(claims, end)).orElseThrow();
+  }
+
+  private Optional<Holdings> settled(List<LocalClaim> claims, Instant end) {
     var holdings = Holdings.read(client);
-    for (var shown = List.<String>of(); clock.instant().isBefore(end); holdings = Holdings.read(client)) {
-      var awaited = claims.isEmpty() ? List.<String>of() : awaited(claims, holdings);
-      if (awaited.isEmpty()) {
-        break;
-      }
-      if (!awaited.equals(shown)) {
-        out.accept("Waiting up to a minute for nodes that may have or take volumes: " + String.join(", ", awaited));
-        shown = awaited;
-      }
-      Thread.sleep(POLL);
+    var awaited = !clock.instant().isBefore(end) || claims.isEmpty() ? List.<String>of() : awaited(claims, holdings);
+    if (awaited.isEmpty()) {
+      return Optional.of(holdings);
     }
-    return holdings;
+    if (!awaited.equals(shownNodes)) {
+      out.accept("Waiting up to a minute for nodes that may have or take volumes: " + String.join(", ", awaited));
+      shownNodes = awaited;
+    }
+    return Optional.empty();
   }
 
   /** A new node is Ready shortly before it has its serving certificate and has reported its room. */
