@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Selection;
@@ -271,13 +272,7 @@ public final class ClusterAddon {
   }
 
   private boolean await(Instant deadline, BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      if (!clock.instant().isBefore(deadline)) {
-        return false;
-      }
-      Thread.sleep(POLL);
-    }
-    return true;
+    return Wait.atMost(Duration.between(clock.instant(), deadline)).every(POLL).until(condition::getAsBoolean);
   }
 
   /** Why a container is waiting, or else why a pod is not scheduled. */

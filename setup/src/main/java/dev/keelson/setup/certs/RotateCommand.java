@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,8 @@ abstract class RotateCommand implements Callable<Integer> {
 
   private final String key;
   private final String preparation;
+  private boolean hasBegun;
+  private String reported = "";
 
   @Spec
   private @Nullable CommandSpec spec;
@@ -110,34 +114,39 @@ abstract class RotateCommand implements Callable<Integer> {
   }
 
   private void await(RestClient client, String path, PrintWriter out) throws InterruptedException {
-    var step = force ? Step.FORCE_FINISH : finish ? Step.FINISH : Step.BEGIN;
     var end = SystemTime.CLOCK.instant().plus(timeout);
-    var reported = "";
-    for (int attempt = 1; ; Thread.sleep(PAUSES.after(attempt++))) {
-      String waitingFor;
-      try {
-        var progress = client.post(path, JsonNodeFactory.instance.objectNode().put("step", step.name()));
-        step = step == Step.BEGIN ? Step.CONTINUE : step;
-        waitingFor = progress.path("waitingFor").asText();
-        if (waitingFor.isEmpty()) {
-          progress.path("notes").forEach(note -> out.println(note.asText()));
-          return;
-        }
-      } catch (Refusal | Unreachable failed) {
-        if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
-          throw refused;
-        }
-        waitingFor = "the server (" + failed.getMessage() + ")";
+    hasBegun = false;
+    reported = "";
+    var _ = Wait.forever().backingOff(PAUSES).until(() -> advance(client, path, out, end));
+  }
+
+  /** Sends one request, and returns whether the step is done. */
+  private boolean advance(RestClient client, String path, PrintWriter out, Instant end) {
+    var step = force ? Step.FORCE_FINISH : finish ? Step.FINISH : hasBegun ? Step.CONTINUE : Step.BEGIN;
+    String waitingFor;
+    try {
+      var progress = client.post(path, JsonNodeFactory.instance.objectNode().put("step", step.name()));
+      hasBegun = true;
+      waitingFor = progress.path("waitingFor").asText();
+      if (waitingFor.isEmpty()) {
+        progress.path("notes").forEach(note -> out.println(note.asText()));
+        return true;
       }
-      if (!SystemTime.CLOCK.instant().isBefore(end)) {
-        throw new UserError("still waiting for " + waitingFor + ": see the logs there, upgrade agents of an older"
-            + " release, and run the command again");
+    } catch (Refusal | Unreachable failed) {
+      if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
+        throw refused;
       }
-      if (!waitingFor.equals(reported)) {
-        reported = waitingFor;
-        out.println("Waiting for " + waitingFor);
-        out.flush();
-      }
+      waitingFor = "the server (" + failed.getMessage() + ")";
     }
+    if (!SystemTime.CLOCK.instant().isBefore(end)) {
+      throw new UserError("still waiting for " + waitingFor + ": see the logs there, upgrade agents of an older"
+          + " release, and run the command again");
+    }
+    if (!waitingFor.equals(reported)) {
+      reported = waitingFor;
+      out.println("Waiting for " + waitingFor);
+      out.flush();
+    }
+    return false;
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.setup.check;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.value.HumanDuration;
 import java.io.IOException;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks that the servers can be reached on each port that the machine's role needs, and compares the clocks. */
@@ -42,20 +44,21 @@ final class Servers {
     }
     // At the same time, because each blocked port takes seconds.
     var attempts = new LinkedHashMap<String, CompletableFuture<Probe.Reach>>();
-    urls.forEach(url -> attempts.put(url,
-        CompletableFuture.supplyAsync(() -> probe.connect(host(url), port(url)), Thread::startVirtualThread)));
+    urls.forEach(url -> attempts.put(url, start(() -> probe.connect(host(url), port(url)))));
     reachable = urls.stream().filter(url -> requireNonNull(attempts.get(url)).join() == Probe.Reach.OPEN).toList();
     var findings = new ArrayList<Finding>();
     attempts.forEach((url, attempt) -> findings.add(api(url, attempt.join())));
     if (needs.hasMember()) {
       reachable.stream().filter(url -> peers.members().isEmpty() || peers.members().contains(url)).map(Servers::host)
           .filter(host -> !needs.address().equals(Optional.of(host.replaceAll("[\\[\\]]", "")))).distinct()
-          .map(host -> CompletableFuture.supplyAsync(
-              () -> needs.isWitness() ? List.of(peer(host)) : List.of(peer(host), agent(host)),
-              Thread::startVirtualThread))
+          .map(host -> start(() -> needs.isWitness() ? List.of(peer(host)) : List.of(peer(host), agent(host))))
           .toList().forEach(results -> findings.addAll(results.join()));
     }
     return findings;
+  }
+
+  private static <T> CompletableFuture<T> start(Supplier<T> check) {
+    return CompletableFuture.supplyAsync(check, work -> Threads.start("port-check", work));
   }
 
   /** One server is enough to join, and to keep a node running. */

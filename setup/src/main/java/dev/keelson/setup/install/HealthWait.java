@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -35,13 +36,15 @@ public final class HealthWait implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var config = MachineConfig.read(MachineLayout.SYSTEM);
-    long start = SystemTime.CLOCK.monotonicNanos();
+    var reason = new AtomicReference<>("");
     try (var cluster = new ApiCluster()) {
-      for (var reason = pending(cluster, config); reason.isPresent(); reason = pending(cluster, config)) {
-        if (SystemTime.CLOCK.monotonicNanos() - start > WAIT_MAX.toNanos()) {
-          throw new IOException(reason.get());
-        }
-        Thread.sleep(POLL);
+      boolean healthy = Wait.atMost(WAIT_MAX).every(POLL).until(() -> {
+        var pending = pending(cluster, config);
+        pending.ifPresent(reason::set);
+        return pending.isEmpty();
+      });
+      if (!healthy) {
+        throw new IOException(reason.get());
       }
     }
     return 0;

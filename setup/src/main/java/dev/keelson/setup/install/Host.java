@@ -1,5 +1,6 @@
 package dev.keelson.setup.install;
 
+import dev.keelson.base.time.Time;
 import dev.keelson.setup.check.Probe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,5 +30,6 @@ interface Host extends Probe {
   /** Since the command began; not affected by a change of the clock. */
   Duration elapsed();
 
-  void sleep(Duration time) throws InterruptedException;
+  /** Returns the clock that pauses between polls. */
+  Time monotonicClock();
 }

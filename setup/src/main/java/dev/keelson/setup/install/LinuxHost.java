@@ -4,6 +4,7 @@ import dev.keelson.agent.network.balancer.VirtualAddressCheck;
 import dev.keelson.base.HostName;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.time.Time;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.serving.http.HostAddress;
 import dev.keelson.setup.check.LinuxProbe;
@@ -86,7 +87,7 @@ final class LinuxHost extends LinuxProbe implements Host {
   }
 
   @Override
-  public void sleep(Duration time) throws InterruptedException {
-    Thread.sleep(time);
+  public Time monotonicClock() {
+    return SystemTime.CLOCK;
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.setup.remove;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -58,20 +59,22 @@ final class Drain {
     client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(cordon));
     progress.accept("Cordoned node " + node);
     var end = clock.instant().plus(timeout);
-    for (var pods = movable(); !pods.isEmpty(); pods = movable()) {
+    var _ = Wait.forever().every(POLL).until(() -> {
+      var pods = movable();
+      if (pods.isEmpty()) {
+        return true;
+      }
       if (isDead(serverIsSilent)) {
         progress.accept("Node " + node + " does not respond; not waiting for its pods to stop");
-        return;
+        return true;
       }
       pods.stream().filter(pod -> !pod.isDeleting()).forEach(pod -> evict(pod, force));
-      if (!clock.instant().isBefore(end)) {
-        if (force) {
-          return;
-        }
+      boolean isOverdue = !clock.instant().isBefore(end);
+      if (isOverdue && !force) {
         throw overdue(pods, timeout);
       }
-      Thread.sleep(POLL);
-    }
+      return isOverdue;
+    });
   }
 
   /** The pods of DaemonSets and static pods would come back at once; they are deleted with the node. */

@@ -2,6 +2,7 @@ package dev.keelson.setup.remove;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Transport;
@@ -20,6 +21,7 @@ import dev.keelson.setup.status.Servers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Removes a member from the store, and its address from the endpoints of the service {@code kubernetes}. */
@@ -30,26 +32,29 @@ record MemberRemoval(Servers servers, ClusterMember member) {
   private static final ObjectKey SERVICE = new ObjectKey("default", "kubernetes");
 
   void run() throws InterruptedException {
-    var failure = "";
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      // The state is read again each time: a drain takes a while, and another member may have failed meanwhile.
-      var view = Removal.view(servers, member.id());
-      if (view.members().stream().noneMatch(each -> each.id().equals(member.id()))) {
-        withdraw(view);
-        return;
-      }
-      new Machine(Optional.empty(), Optional.of(member)).checkQuorum(view.members());
-      try {
-        delete(view, MemberRoutes.MEMBERS + member.id());
-        withdraw(view);
-        return;
-      } catch (Unreachable failed) {
-        failure = String.valueOf(failed.getMessage());
-      }
-      Thread.sleep(PAUSE);
+    var attempts = new AtomicInteger();
+    var _ = Wait.forever().every(PAUSE).until(() -> tryRemove(attempts.incrementAndGet() == ATTEMPTS));
+  }
+
+  private boolean tryRemove(boolean isLastAttempt) throws InterruptedException {
+    // The state is read again each time: a drain takes a while, and another member may have failed meanwhile.
+    var view = Removal.view(servers, member.id());
+    if (view.members().stream().noneMatch(each -> each.id().equals(member.id()))) {
+      withdraw(view);
+      return true;
     }
-    throw new UserError("failed to remove the member " + member.name() + " (" + failure
-        + "); see \"keelson status\", and run the command again");
+    new Machine(Optional.empty(), Optional.of(member)).checkQuorum(view.members());
+    try {
+      delete(view, MemberRoutes.MEMBERS + member.id());
+      withdraw(view);
+      return true;
+    } catch (Unreachable failed) {
+      if (isLastAttempt) {
+        throw new UserError("failed to remove the member " + member.name() + " (" + failed.getMessage()
+            + "); see \"keelson status\", and run the command again", failed);
+      }
+      return false;
+    }
   }
 
   private void delete(ServerView view, String path) {

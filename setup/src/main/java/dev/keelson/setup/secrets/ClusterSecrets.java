@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.encryption.Prefix;
@@ -84,30 +85,49 @@ public final class ClusterSecrets {
     var end = clock.instant().plus(timeout);
     var view = view();
     view.members().forEach(ClusterSecrets::requireManaged);
-    var url = view.url();
-    var lines = new Lines();
-    for (var progress = Progress.START; progress.stage() != Stage.DONE; ) {
+    var rotation = new Rotation(view.url());
+    var _ = Wait.forever().every(PAUSE).until(() -> rotation.advance(end, timeout));
+  }
+
+  /** Remembers how far a rotation is, and which server takes its next step. */
+  private final class Rotation {
+    private final Lines lines = new Lines();
+    private Progress progress = Progress.START;
+    private String url;
+
+    Rotation(String url) {
+      this.url = url;
+    }
+
+    /** Takes steps until one meets an obstacle, and returns whether the rotation is done. */
+    boolean advance(Instant end, Duration timeout) throws InterruptedException {
       var obstacle = Optional.<String>empty();
+      while (progress.stage() != Stage.DONE && obstacle.isEmpty()) {
+        obstacle = takeStep();
+        if (progress.stage() != Stage.DONE && !clock.instant().isBefore(end)) {
+          throw new UserError("the rotation has not finished within " + GoDuration.format(timeout)
+              + obstacle.map(" and waits for "::concat).orElse("")
+              + "; all Secrets stay readable, and \"keelson secrets rotate\" continues it");
+        }
+      }
+      obstacle.ifPresent(what -> lines.atLeisure("Waiting for " + what));
+      return progress.stage() == Stage.DONE;
+    }
+
+    /** Returns what the rotation has to wait for, if anything. */
+    private Optional<String> takeStep() throws InterruptedException {
       try {
         progress = step(url, progress);
         lines.progress(progress);
-        obstacle = Optional.of(progress.waitingFor()).filter(names -> !names.isEmpty()).map(names ->
+        return Optional.of(progress.waitingFor()).filter(names -> !names.isEmpty()).map(names ->
             String.join(", ", names) + " to confirm the keys; start or remove a server that is down");
       } catch (Refusal | Unreachable failed) {
         if (failed instanceof Refusal refusal && !isTransient(refusal)) {
           throw explain(url, failed);
         }
-        obstacle = Optional.of("a server (" + url + ": " + failed.getMessage() + ")");
+        var obstacle = "a server (" + url + ": " + failed.getMessage() + ")";
         url = servers.ask(ServerView::hasQuorum).view().map(ServerView::url).orElse(url);
-      }
-      if (progress.stage() != Stage.DONE && !clock.instant().isBefore(end)) {
-        throw new UserError("the rotation has not finished within " + GoDuration.format(timeout)
-            + obstacle.map(" and waits for "::concat).orElse("")
-            + "; all Secrets stay readable, and \"keelson secrets rotate\" continues it");
-      }
-      if (obstacle.isPresent()) {
-        lines.atLeisure("Waiting for " + obstacle.get());
-        Thread.sleep(PAUSE);
+        return Optional.of(obstacle);
       }
     }
   }

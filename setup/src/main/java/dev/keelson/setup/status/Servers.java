@@ -1,6 +1,7 @@
 package dev.keelson.setup.status;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
@@ -116,7 +117,7 @@ public final class Servers implements AutoCloseable {
 
   /** Runs a request with a time limit. {@link #failure} words the reason if it fails. */
   <T> CompletableFuture<T> start(String url, Supplier<T> request) {
-    return CompletableFuture.supplyAsync(request, Thread::startVirtualThread)
+    return CompletableFuture.supplyAsync(request, work -> Threads.start("server-query", work))
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failed -> {
           var cause = failed instanceof CompletionException wrapped ? wrapped.getCause() : failed;
           throw switch (cause) {

@@ -3,16 +3,19 @@ package dev.keelson.setup.status;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.operations.status.Health;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,21 +72,28 @@ public abstract class StatusCommand implements Callable<Integer> {
     if (kubeconfig != null && isLocalClusterNamed()) {
       throw new ParameterException(command, "give either --kubeconfig or --dir");
     }
-    var end = SystemTime.CLOCK.instant().plus(patience);
-    var report = check();
-    for (var shown = ""; report.health() != Health.HEALTHY && SystemTime.CLOCK.instant().isBefore(end); ) {
-      var problem = report.list("problems").path(0).asText();
-      if (!problem.equals(shown)) {
-        command.getErr().println("Waiting: " + problem);
-        shown = problem;
-      }
-      Thread.sleep(PAUSE);
-      report = check();
-    }
+    var report = awaitHealth(command.getErr());
     command.getOut().print(
         format.equals("json") ? report.document().toPrettyString() + "\n" : ReportText.of(report.document()));
     command.getOut().flush();
     return report.health().exitCode;
+  }
+
+  /** Returns the first healthy report, or the last one when {@code --wait} has passed. */
+  private Report awaitHealth(PrintWriter err) throws IOException, InterruptedException {
+    var end = SystemTime.CLOCK.instant().plus(patience);
+    var shown = new AtomicReference<>("");
+    return Wait.forever().every(PAUSE).untilPresent(() -> {
+      var report = check();
+      if (report.health() == Health.HEALTHY || !SystemTime.CLOCK.instant().isBefore(end)) {
+        return Optional.of(report);
+      }
+      var problem = report.list("problems").path(0).asText();
+      if (!problem.equals(shown.getAndSet(problem))) {
+        err.println("Waiting: " + problem);
+      }
+      return Optional.<Report>empty();
+    }).orElseThrow();
   }
 
   private Report check() throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.keelson.setup.support;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -53,8 +54,7 @@ final class Bundle implements AutoCloseable {
 
   /** Reads the parts at the same time. One that fails or takes too long is listed as missing. */
   void add(List<Part> parts, Duration timeout) throws IOException, InterruptedException {
-    var tasks = parts.stream().map(part -> new FutureTask<>(part.content())).toList();
-    tasks.forEach(Thread::startVirtualThread);
+    var tasks = parts.stream().map(part -> Threads.submit("bundle-part", part.content())).toList();
     var deadline = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
     var _ = deadline.thenRun(() -> tasks.forEach(task -> task.cancel(true)));
     try {
@@ -66,7 +66,7 @@ final class Bundle implements AutoCloseable {
     }
   }
 
-  private void add(String name, FutureTask<String> task, Duration timeout) throws IOException, InterruptedException {
+  private void add(String name, Future<String> task, Duration timeout) throws IOException, InterruptedException {
     try {
       write(name, task.get());
     } catch (CancellationException late) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.program.Versions;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.serving.log.Logs;
@@ -95,7 +96,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
     var process = Tools.HERE.start(words.toArray(String[]::new));
     // Reading a pipe cannot be interrupted, so another thread reads, and this one ends the process.
     var reading = new FutureTask<>(() -> Part.head(process.getInputStream()));
-    Thread.ofPlatform().daemon().name("output of " + words.getFirst()).start(reading);
+    Threads.startPlatform("output of " + words.getFirst(), reading);
     try {
       return reading.get();
     } catch (ExecutionException broken) {

@@ -3,6 +3,7 @@ package dev.keelson.setup.upgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.files.FileClient;
@@ -24,11 +25,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -92,43 +96,61 @@ final class UpgradeClient {
     if (started.phase() == Phase.RUNNING) {
       out.accept("The servers continue if this command ends; \"keelson upgrade\" follows them again.");
     }
-    var plan = started;
-    var shown = Set.<String>of();
-    while (true) {
-      var lines = UpgradeText.progress(plan);
-      lines.stream().filter(Predicate.not(shown::contains)).forEach(out);
-      shown = Set.copyOf(lines);
-      if (plan.phase() != Phase.RUNNING) {
-        UpgradeText.result(plan).forEach(out);
-        return;
-      }
-      Thread.sleep(PAUSE);
-      plan = call(client -> client.read(UpgradeRoutes.PATH), SILENCE_MAX).filter(next -> next.id().equals(started.id()))
-          .orElseThrow(() -> new UserError("the " + started.title() + " was replaced: run \"keelson upgrade\" to see"
-              + " the current one"));
+    var isFirst = new AtomicBoolean(true);
+    var shown = new HashSet<String>();
+    var _ = Wait.forever().every(PAUSE).until(() -> show(isFirst.getAndSet(false) ? started : reload(started), shown));
+  }
+
+  /** Prints the lines that are new since the last call, and returns whether the upgrade has stopped running. */
+  private boolean show(Upgrade plan, Set<String> shown) {
+    var lines = UpgradeText.progress(plan);
+    lines.stream().filter(Predicate.not(shown::contains)).forEach(out);
+    shown.clear();
+    shown.addAll(lines);
+    if (plan.phase() == Phase.RUNNING) {
+      return false;
     }
+    UpgradeText.result(plan).forEach(out);
+    return true;
+  }
+
+  private Upgrade reload(Upgrade started) throws InterruptedException {
+    return call(client -> client.read(UpgradeRoutes.PATH), SILENCE_MAX).filter(next -> next.id().equals(started.id()))
+        .orElseThrow(() -> new UserError("the " + started.title() + " was replaced: run \"keelson upgrade\" to see"
+            + " the current one"));
   }
 
   /** All requests can be repeated. A server of an earlier release responds with 404. */
   private Optional<Upgrade> call(Function<RestClient, JsonNode> request, Duration limit) throws InterruptedException {
     long start = SystemTime.CLOCK.monotonicNanos();
-    for (int failures = 1; ; failures++) {
+    var failures = new AtomicInteger();
+    return Wait.forever().every(PAUSE).retrying(UpgradeClient::isTransient, () -> {
       try {
         return UpgradeRoutes.decode(request.apply(new RestClient(servers.transport(urls.getFirst()))));
       } catch (Refusal | Unreachable failed) {
-        if (failed instanceof Refusal refused && refused.code() < 500 && !Set.of(404, 429).contains(refused.code())) {
-          throw refused;
+        if (isTransient(failed)) {
+          turnToNextServer(failed, failures.incrementAndGet(),
+              SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos());
         }
-        if (failures >= urls.size() && SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos()) {
-          throw new UserError("no server of this release responds (" + failed.getMessage() + "): see \"keelson"
-              + " status\", and then run \"keelson upgrade\" to see whether an upgrade is running", failed);
-        }
-        if (failures == urls.size()) {
-          out.accept("Waiting for a server to respond");
-        }
+        throw failed;
       }
-      Collections.rotate(urls, -1);
-      Thread.sleep(PAUSE);
+    });
+  }
+
+  private static boolean isTransient(Exception failed) {
+    return failed instanceof Unreachable
+        || (failed instanceof Refusal refused && (refused.code() >= 500 || Set.of(404, 429).contains(refused.code())));
+  }
+
+  /** Gives up only when the time is over and every server has been tried. */
+  private void turnToNextServer(Exception failed, int failures, boolean isOverdue) {
+    if (failures >= urls.size() && isOverdue) {
+      throw new UserError("no server of this release responds (" + failed.getMessage() + "): see \"keelson"
+          + " status\", and then run \"keelson upgrade\" to see whether an upgrade is running", failed);
     }
+    if (failures == urls.size()) {
+      out.accept("Waiting for a server to respond");
+    }
+    Collections.rotate(urls, -1);
   }
 }

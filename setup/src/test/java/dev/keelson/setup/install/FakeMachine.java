@@ -2,6 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.time.Time;
 import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.setup.check.FakeProbe;
@@ -152,8 +153,18 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
-  public void sleep(Duration time) {
-    elapsed = elapsed.plus(time);
+  public Time monotonicClock() {
+    return new Time() {
+      @Override
+      public long monotonicNanos() {
+        return elapsed.toNanos();
+      }
+
+      @Override
+      public void pause(Duration length) {
+        elapsed = elapsed.plus(length);
+      }
+    };
   }
 
   @Override
