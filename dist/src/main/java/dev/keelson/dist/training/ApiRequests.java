@@ -1,5 +1,6 @@
 package dev.keelson.dist.training;
 
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -66,11 +67,9 @@ public final class ApiRequests {
   }
 
   private void awaitRunningPod() throws IOException, InterruptedException {
-    for (int polls = 0; !get(PODS + "?fieldSelector=status.phase=Running", JSON).contains("Running"); polls++) {
-      if (polls > TIMEOUT.dividedBy(POLL)) {
-        throw new IOException("no pod runs after " + TIMEOUT.toMinutes() + " minutes");
-      }
-      Thread.sleep(POLL);
+    if (!Wait.atMost(TIMEOUT).every(POLL)
+        .until(() -> get(PODS + "?fieldSelector=status.phase=Running", JSON).contains("Running"))) {
+      throw new IOException("no pod runs after " + TIMEOUT.toMinutes() + " minutes");
     }
   }
 

@@ -13,6 +13,7 @@ import dev.keelson.api.proto.etcd.TxnRequest;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.etcd.WatchRequest;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.tls.AnyCertificate;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -25,7 +26,6 @@ import io.grpc.TlsChannelCredentials;
 import java.net.URI;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -99,7 +99,7 @@ public final class StoreRequests {
   }
 
   private void send(int clients, int requestsEach) {
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var threads = Threads.executor("training-client")) {
       for (int client = 0; client < clients; client++) {
         var random = seeds.split();
         threads.execute(() -> {

@@ -1,5 +1,6 @@
 package dev.keelson.images.archive;
 
+import dev.keelson.base.worker.Threads;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class Decompression {
       throw new BadArchive("is compressed with " + program + ", which is not installed: install the package "
           + debianPackage);
     }
-    Thread.ofPlatform().daemon().name(program).start(() -> {
+    Threads.startPlatform(program, () -> {
       try (var input = process.getOutputStream()) {
         in.transferTo(input);
       } catch (IOException failed) {

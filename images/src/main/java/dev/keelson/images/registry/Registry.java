@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.keelson.base.Product;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.ImageName;
 import java.io.IOException;
@@ -15,18 +17,16 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
  * A read-only mirror for containerd. It serves loaded images, and a sample image only if the real one is unusable
  * or unreachable. For everything else it responds with 404, after which containerd asks the real registry.
+ * Each request has a platform thread, because it reads files; the requests share only {@code reachability}.
  */
 public final class Registry implements AutoCloseable {
   /** The registries that samples stand in for. Clients cannot make this program connect to any other host. */
@@ -42,12 +42,17 @@ public final class Registry implements AutoCloseable {
   private static final Pattern UPSTREAM = Pattern.compile("(?:^|&)ns=([^&]+)");
 
   private final HttpServer server;
-  private final ExecutorService workers = new ThreadPoolExecutor(0, REQUESTS_MAX, 10, TimeUnit.SECONDS,
-      new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("registry-", 1).factory());
+  private final Semaphore room = new Semaphore(REQUESTS_MAX);
   private final RegistryStorage loaded;
   private final RegistryStorage samples;
   private final Predicate<String> isReachable;
-  private final Map<String, Boolean> reachability = new ConcurrentHashMap<>();
+  private final Map<String, Probe> reachability = new ConcurrentHashMap<>();
+
+  private record Probe(boolean succeeded, long nanos) {
+    boolean isCurrent() {
+      return SystemTime.CLOCK.secondsSince(nanos) < REACHABILITY_LIFETIME.toSeconds();
+    }
+  }
 
   private Registry(HttpServer server, Path loaded, Path samples, Predicate<String> isReachable) {
     this.server = server;
@@ -66,7 +71,7 @@ public final class Registry implements AutoCloseable {
       throws IOException {
     var registry = new Registry(HttpServer.create(address, 0), loaded, samples, isReachable);
     registry.server.createContext("/", registry::serve);
-    registry.server.setExecutor(registry.workers);
+    registry.server.setExecutor(registry::startRequest);
     registry.server.start();
     return registry;
   }
@@ -78,6 +83,19 @@ public final class Registry implements AutoCloseable {
 
   public int port() {
     return server.getAddress().getPort();
+  }
+
+  private void startRequest(Runnable request) {
+    if (!room.tryAcquire()) {
+      throw new RejectedExecutionException("too many requests");
+    }
+    Threads.startPlatform("registry", () -> {
+      try {
+        request.run();
+      } finally {
+        room.release();
+      }
+    });
   }
 
   private void serve(HttpExchange exchange) throws IOException {
@@ -120,12 +138,9 @@ public final class Registry implements AutoCloseable {
   }
 
   private boolean isDown(String host) {
-    return !reachability.computeIfAbsent(host, _ -> {
-      var reachable = isReachable.test(host);
-      CompletableFuture.delayedExecutor(REACHABILITY_LIFETIME.toSeconds(), TimeUnit.SECONDS)
-          .execute(() -> reachability.remove(host));
-      return reachable;
-    });
+    var probe = reachability.compute(host, (_, last) -> last != null && last.isCurrent() ? last
+        : new Probe(isReachable.test(host), SystemTime.CLOCK.monotonicNanos()));
+    return !Objects.requireNonNull(probe).succeeded();
   }
 
   private static void send(HttpExchange exchange, Optional<Blob> found, String unknownCode) throws IOException {
@@ -163,6 +178,5 @@ public final class Registry implements AutoCloseable {
   @Override
   public void close() {
     server.stop(0);
-    workers.shutdownNow();
   }
 }

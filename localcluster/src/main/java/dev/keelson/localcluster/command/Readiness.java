@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.localcluster.machine.Executor;
-import dev.keelson.localcluster.machine.Polling;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -120,18 +120,27 @@ final class Readiness implements AutoCloseable {
   }
 
   private void await(String what, Path log, BooleanSupplier isReady) {
-    boolean ready = Polling.await(WAIT_MAX, PAUSE, () -> {
-      layout.indexes().forEach(this::checkMember);
-      if (layout.hasContainers()) {
-        check(Layout.FORWARDER);
+    try {
+      boolean ready = Wait.atMost(WAIT_MAX).every(PAUSE).until(() -> {
+        checkProcesses();
+        return isReady.getAsBoolean();
+      });
+      if (ready) {
+        return;
       }
-      if (layout.hasContainers() && layout.hasDockerRegistry()) {
-        check(Layout.REGISTRY);
-      }
-      return isReady.getAsBoolean();
-    });
-    if (!ready) {
-      throw failure("gave up waiting for " + what + " after " + WAIT_MAX.toMinutes() + " minutes", log);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+    throw failure("gave up waiting for " + what + " after " + WAIT_MAX.toMinutes() + " minutes", log);
+  }
+
+  private void checkProcesses() {
+    layout.indexes().forEach(this::checkMember);
+    if (layout.hasContainers()) {
+      check(Layout.FORWARDER);
+    }
+    if (layout.hasContainers() && layout.hasDockerRegistry()) {
+      check(Layout.REGISTRY);
     }
   }
 

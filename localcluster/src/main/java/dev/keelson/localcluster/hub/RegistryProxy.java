@@ -2,6 +2,7 @@ package dev.keelson.localcluster.hub;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.keelson.base.worker.Threads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +85,7 @@ record RegistryProxy(Set<String> nodes, String key, String registries) {
   /** On a thread of its own, because a name lookup has no time limit. */
   private static Socket connect(String target, Duration limit) {
     var connected = new CompletableFuture<Socket>().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-    Thread.startVirtualThread(() -> {
+    Threads.start("registry-dial", () -> {
       try {
         var socket = dial(target, limit);
         if (!connected.complete(socket)) {

@@ -1,5 +1,6 @@
 package dev.keelson.localcluster.hub;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -8,7 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
-/** Accepts connections, and copies bytes between pairs of them. */
+/**
+ * Accepts connections, and copies bytes between pairs of them. The accepting thread is not a worker: it keeps the
+ * forwarder's process alive, and that small process does not load the logging library that a worker needs.
+ */
 final class Relay implements AutoCloseable {
   /** With two buffers each, 32 MiB. Further connections wait in the kernel's queue. */
   private static final int CONNECTIONS_MAX = 1024;
@@ -50,7 +54,7 @@ final class Relay implements AutoCloseable {
       room.acquireUninterruptibly();
       try {
         var client = listener.accept();
-        Thread.startVirtualThread(() -> serve(client, handler));
+        Threads.start("relay", () -> serve(client, handler));
       } catch (IOException _) {
         room.release();
         LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos()); // out of file descriptors, or closed
@@ -70,7 +74,7 @@ final class Relay implements AutoCloseable {
 
   /** Returns when both directions have ended. A side that only stops sending still gets the other's bytes. */
   static void join(Socket client, Socket server) {
-    var back = Thread.startVirtualThread(() -> copy(server, client));
+    var back = Threads.start("relay-back", () -> copy(server, client));
     copy(client, server);
     try {
       back.join();

@@ -3,6 +3,7 @@ package dev.keelson.localcluster.images;
 import dev.keelson.base.Causes;
 import dev.keelson.base.Product;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Image;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -100,16 +102,15 @@ public record ClusterImages(
   }
 
   private Map<ImageName, List<NodeImport>> await(List<ImageName> names, Duration limit) throws InterruptedException {
-    for (var waited = Duration.ZERO; ; waited = waited.plus(POLL_PERIOD)) {
+    var pauses = new AtomicInteger();
+    return Wait.forever().every(POLL_PERIOD).untilPresent(() -> {
       var imports = imports(names);
       var states = imports.values().stream().flatMap(List::stream).map(NodeImport::state).toList();
       var patience = states.contains(State.IMPORTING) ? limit
           : states.contains(State.SILENT) ? SILENCE_MAX : Duration.ZERO;
-      if (waited.compareTo(patience) >= 0) {
-        return imports;
-      }
-      Thread.sleep(POLL_PERIOD);
-    }
+      var waited = POLL_PERIOD.multipliedBy(pauses.getAndIncrement());
+      return Optional.of(imports).filter(_ -> waited.compareTo(patience) >= 0);
+    }).orElseThrow();
   }
 
   private Map<ImageName, List<NodeImport>> imports(List<ImageName> names) {

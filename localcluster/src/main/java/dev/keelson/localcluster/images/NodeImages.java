@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
 import java.io.IOException;
@@ -51,22 +52,22 @@ public record NodeImages(String name, Path data, Path directory, String log, Boo
    * @return false if the node does not run
    */
   boolean awaitImport(ImageName image, Duration limit) throws IOException, InterruptedException {
-    for (var waited = Duration.ZERO; isRunning.getAsBoolean(); waited = waited.plus(POLL_PERIOD)) {
-      var result = result(archive(image));
-      if (result.isPresent() && result.get().has("error")) {
-        throw new UserError(name + " could not import " + image.familiar() + " (" + result.get().path("error").asText()
-            + "): correct that, and load the image again");
-      }
-      if (result.isPresent()) {
-        return true;
-      }
-      if (waited.compareTo(limit) >= 0) {
-        throw new UserError(name + " has not imported " + image.familiar() + " after " + limit.toSeconds()
-            + " s, and will import it once its agent is working: see " + log);
-      }
-      Thread.sleep(POLL_PERIOD);
+    return Wait.atMost(limit).every(POLL_PERIOD).untilPresent(() -> outcome(image))
+        .orElseThrow(() -> new UserError(name + " has not imported " + image.familiar() + " after " + limit.toSeconds()
+            + " s, and will import it once its agent is working: see " + log));
+  }
+
+  /** Returns the result of {@link #awaitImport}, or nothing while the import is pending. */
+  private Optional<Boolean> outcome(ImageName image) throws IOException {
+    if (!isRunning.getAsBoolean()) {
+      return Optional.of(false);
     }
-    return false;
+    var result = result(archive(image));
+    if (result.isPresent() && result.get().has("error")) {
+      throw new UserError(name + " could not import " + image.familiar() + " (" + result.get().path("error").asText()
+          + "): correct that, and load the image again");
+    }
+    return result.map(_ -> true);
   }
 
   /** The report has the paths that the agent sees, which differ in a node of the local cluster. */

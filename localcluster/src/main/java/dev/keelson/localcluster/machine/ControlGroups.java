@@ -1,6 +1,7 @@
 package dev.keelson.localcluster.machine;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -69,9 +70,9 @@ final class ControlGroups {
   }
 
   /** Kills what is still in a group, and removes it. */
-  static void remove(String group) {
+  static void remove(String group) throws InterruptedException {
     var places = places(group);
-    if (!Polling.await(REMOVAL_MAX, PAUSE, () -> places.stream().allMatch(ControlGroups::tryRemove))) {
+    if (!Wait.atMost(REMOVAL_MAX).every(PAUSE).until(() -> places.stream().allMatch(ControlGroups::tryRemove))) {
       throw new UserError("the cgroup " + group + " has processes that cannot be killed, which usually wait for a"
           + " disk or a network file system: run this command again when they have exited");
     }

@@ -3,6 +3,7 @@ package dev.keelson.localcluster.machine;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Running;
@@ -57,11 +58,14 @@ public final class Executor {
         execute(step);
       } catch (IOException failed) {
         throw new UserError(Causes.of(failed), failed);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        throw new UserError("interrupted while waiting for a process: run this command again", stopped);
       }
     }
   }
 
-  private void execute(Step step) throws IOException {
+  private void execute(Step step) throws IOException, InterruptedException {
     switch (step) {
       case Step.Say(var text) -> say(text);
       case Step.Run run -> run(run);
@@ -128,7 +132,7 @@ public final class Executor {
   }
 
   /** A node stops its programs when its process 1 is asked to. */
-  private void stop(List<String> processes) {
+  private void stop(List<String> processes) throws InterruptedException {
     var handles = processes.stream()
         .map(name -> Running.NODES.contains(name) ? Processes.init(layout, name) : Processes.find(layout, name))
         .flatMap(pid -> pid.stream().boxed()).flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
@@ -138,21 +142,22 @@ public final class Executor {
       }
     }
     var limit = Running.NODES.containsAll(processes) ? NODE_STOP_MAX : STOP_MAX;
-    if (!Polling.await(limit, PAUSE, () -> handles.stream().allMatch(Processes::hasExited))) {
+    if (!Wait.atMost(limit).every(PAUSE).until(() -> handles.stream().allMatch(Processes::hasExited))) {
       handles.stream().filter(handle -> !Processes.hasExited(handle)).forEach(handle -> {
         say("process " + handle.pid() + " did not exit within " + limit.toSeconds() + " s: killing it");
         handle.destroyForcibly();
       });
-      Polling.await(STOP_MAX, PAUSE, () -> handles.stream().allMatch(Processes::hasExited));
+      var _ = Wait.atMost(STOP_MAX).every(PAUSE).until(() -> handles.stream().allMatch(Processes::hasExited));
     }
   }
 
   /** The group that the process is in when it creates the namespaces becomes their root, so that comes first. */
-  private void clearGroup(String node) throws IOException {
+  private void clearGroup(String node) throws IOException, InterruptedException {
     if (!ControlGroups.isUnified()) {
       return;
     }
-    Polling.await(START_MAX, PAUSE, () -> !isRunning(node) || Processes.init(layout, node).isPresent());
+    var _ = Wait.atMost(START_MAX).every(PAUSE)
+        .until(() -> !isRunning(node) || Processes.init(layout, node).isPresent());
     var pid = Processes.find(layout, node);
     if (pid.isPresent()) {
       ControlGroups.moveAside(layout.name(node), pid.getAsLong());

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.SearchPath;
+import dev.keelson.base.worker.Threads;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 
 /** Finds and runs the machine's programs. */
 public final class Programs {
@@ -77,7 +77,7 @@ public final class Programs {
 
   /** A program that is not installed fails like any other. */
   public static Result run(List<String> command, String input) {
-    try (var readers = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var readers = Threads.executor("program-output")) {
       var process = builder(command).start();
       var output = readers.submit(() -> read(process.getInputStream()));
       var errors = readers.submit(() -> read(process.getErrorStream()));
