@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.client;
 
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.serving.memory.Footprint;
@@ -36,7 +37,7 @@ public final class ClientProgram {
     Footprint.limit(Footprint.Profile.CLIENT);
     Headroom.maintain();
     var parts = new Closer();
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(parts::close));
+    Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(parts::close));
     try {
       start.start(parts);
       LOG.info("started");

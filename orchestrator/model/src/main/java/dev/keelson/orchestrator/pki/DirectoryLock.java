@@ -1,14 +1,13 @@
 package dev.keelson.orchestrator.pki;
 
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets only one server at a time change a directory, within this process and across processes. The lock ends with its
@@ -19,13 +18,9 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
   static DirectoryLock take(Path directory) throws IOException {
     make(directory);
     var channel = FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    long retries = PkiLimits.LOCK_WAIT_MAX.dividedBy(PkiLimits.LOCK_RETRY);
     try {
-      for (long retry = 0; tryLock(channel) == null; retry++) {
-        if (retry == retries) {
-          throw new IOException(directory + " has been locked by another server for " + PkiLimits.LOCK_WAIT_MAX);
-        }
-        Thread.sleep(PkiLimits.LOCK_RETRY);
+      if (!Wait.atMost(PkiLimits.LOCK_WAIT_MAX).every(PkiLimits.LOCK_RETRY).until(() -> tryLock(channel))) {
+        throw new IOException(directory + " has been locked by another server for " + PkiLimits.LOCK_WAIT_MAX);
       }
       return new DirectoryLock(channel);
     } catch (IOException refused) {
@@ -50,11 +45,11 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
     }
   }
 
-  private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+  private static boolean tryLock(FileChannel channel) throws IOException {
     try {
-      return channel.tryLock();
+      return channel.tryLock() != null;
     } catch (OverlappingFileLockException _) {
-      return null; // it is used elsewhere in this process
+      return false; // it is used elsewhere in this process
     }
   }
 

@@ -1,17 +1,24 @@
 package dev.keelson.orchestrator.upgrade;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Wait;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.files.SharedFile;
 import dev.keelson.orchestrator.upgrade.Facts.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out the orders for this machine, one at a time. Any thread. */
+/** Carries out the orders for this machine, one at a time, on the worker "upgrade". Its methods are for any thread. */
 public final class LocalUpgrades implements AutoCloseable {
   /** Below the root directory. It holds the fetched package, the previous version and the installation's state. */
   public static final String DIRECTORY = "var/lib/keelson-upgrade";
@@ -25,8 +32,10 @@ public final class LocalUpgrades implements AutoCloseable {
   private final Duration retryDelay;
   /** Of an order that the script does not know yet. After a restart, the order is staged again. */
   private volatile @Nullable Progress progress;
-  private @Nullable Thread worker;
-  private @Nullable Runnable next;
+  /** The newest order that the worker has not taken. A queue would fill up during a long download. */
+  private final AtomicReference<Optional<Runnable>> next = new AtomicReference<>(Optional.empty());
+  private final Worker worker = Workers.SYSTEM.named("upgrade").onPlatformThread()
+      .onFailure(broken -> LOG.error("Failed to follow an upgrade order", broken)).build(this::followNext);
 
   /** Downloads the package of an order. */
   @FunctionalInterface
@@ -53,30 +62,15 @@ public final class LocalUpgrades implements AutoCloseable {
   }
 
   /** Returns at once. Repeat the order until it is done or has failed: it is dropped while another is installed. */
-  public synchronized void follow(Order order, Fetch fetch) {
-    next = () -> advance(order, fetch);
-    if (worker == null) {
-      worker = Thread.ofPlatform().daemon().name("upgrade").start(this::work);
-    }
+  public void follow(Order order, Fetch fetch) {
+    next.set(Optional.of(() -> advance(order, fetch)));
+    worker.start(); // most processes never get an order, and so need no thread
+    worker.wake();
   }
 
-  private void work() {
-    for (var task = take(); task != null; task = take()) {
-      try {
-        task.run();
-      } catch (RuntimeException broken) {
-        LOG.error("Failed to follow an upgrade order", broken);
-      }
-    }
-  }
-
-  private synchronized @Nullable Runnable take() {
-    var task = next;
-    next = null;
-    if (task == null) {
-      worker = null;
-    }
-    return task;
+  private Next followNext() {
+    next.getAndSet(Optional.empty()).ifPresent(Runnable::run);
+    return Next.idle();
   }
 
   private Facts withProgress(Facts stored) {
@@ -149,17 +143,16 @@ public final class LocalUpgrades implements AutoCloseable {
   }
 
   private void download(Order order, Fetch fetch) throws IOException, InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        Files.deleteIfExists(script.fetched());
-        fetch.to(order.file(), script.fetched());
-        break;
-      } catch (IOException failed) {
-        if (attempt == FETCHES_MAX) {
-          throw new IOException("failed to fetch the package: " + Causes.of(failed), failed);
-        }
-        Thread.sleep(retryDelay);
-      }
+    var failures = new AtomicInteger();
+    try {
+      var _ = Wait.forever().every(retryDelay).<Boolean, IOException>retrying(
+          failed -> failed instanceof IOException && failures.incrementAndGet() < FETCHES_MAX, () -> {
+            Files.deleteIfExists(script.fetched());
+            fetch.to(order.file(), script.fetched());
+            return true;
+          });
+    } catch (IOException failed) {
+      throw new IOException("failed to fetch the package: " + Causes.of(failed), failed);
     }
     if (!order.file().matches(script.fetched())) {
       throw new IOException("the fetched package does not have the checksum " + order.sha256());
@@ -168,10 +161,7 @@ public final class LocalUpgrades implements AutoCloseable {
 
   /** Cancels a download. An installation goes on. */
   @Override
-  public synchronized void close() {
-    next = null;
-    if (worker != null) {
-      worker.interrupt();
-    }
+  public void close() {
+    worker.cancel();
   }
 }

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.client.account;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
@@ -16,8 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -154,7 +154,10 @@ public final class AccountTransport implements Transport, AutoCloseable {
     var known = credentials;
     credentials = fresh;
     if (known != null) { // writes that are under way end first: otherwise nobody knows whether they were done
-      CompletableFuture.delayedExecutor(ANSWERED.toSeconds(), TimeUnit.SECONDS).execute(known.closing());
+      Workers.SYSTEM.named("replaced token").firstAfter(ANSWERED).start(() -> {
+        known.closing().run();
+        return Next.done();
+      });
     }
     return fresh.servers();
   }

@@ -1,5 +1,10 @@
 package dev.keelson.orchestrator.client.election;
 
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Wait;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
@@ -14,16 +19,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes part in a leader election until it is closed, and runs the leader's tasks while it leads. One thread.
+ * Takes part in a leader election until it is closed, and runs the leader's tasks while it leads. The worker
+ * "election" owns all mutable fields; {@link #close} is for any thread.
  *
  * <p>As in client-go, a candidate takes over when it has not seen the record change for the duration of a lease, by its
  * own clock. {@link Takeover} may allow it earlier. A watch only ends the pause between two attempts, so the election
@@ -40,9 +43,11 @@ public final class Election implements AutoCloseable {
   private final InstantSource clock;
   private final Supplier<AutoCloseable> work;
   private final BooleanSupplier afterRenewal;
-  private final Thread thread;
-  private final Semaphore news = new Semaphore(0);
+  private final Worker worker;
+  private final TypedInformer<Lease> watch;
+  private final Runnable stopListening;
   private ElectionTimes granted; // the times with which the lease was written last
+  private long pausedUntilNanos = SystemTime.CLOCK.monotonicNanos(); // no change of the lease ends this pause
   private boolean isWatching;
   private boolean isStoreFull; // a write of this round was refused for that reason
   private boolean leadsUnwritten;
@@ -64,7 +69,10 @@ public final class Election implements AutoCloseable {
     this.takeover = candidate.takeover();
     this.clock = clock;
     this.work = work;
-    this.thread = Thread.ofVirtual().name("election " + key.name()).unstarted(this::run);
+    var selection = new Selection(key.namespace(), "", "metadata.name=" + key.name());
+    this.watch = TypedInformer.start(client, Lease.TYPE, selection, new Random(identity.hashCode()));
+    this.worker = Workers.SYSTEM.named("election").cleanUp(() -> resign("shutting down")).build(this::attempt);
+    this.stopListening = takeover.listen(worker::wake);
   }
 
   /**
@@ -84,53 +92,45 @@ public final class Election implements AutoCloseable {
   public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
       Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
     var election = new Election(client, candidate, clock, work, afterRenewal);
-    election.thread.start();
+    election.watch.listen((_, lease) -> {
+      if (lease.filter(changed -> holder(changed).equals(election.identity)).isEmpty()) {
+        election.worker.wake();
+      }
+    });
+    election.worker.start();
     return election;
   }
 
   /** Ends the leader's work and gives the lease back, so that another can follow at once. */
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
+    watch.close();
+    stopListening.run();
     try {
-      thread.join(terms.retry());
+      var _ = worker.awaitEnd(terms.retry());
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void run() {
-    var selection = new Selection(key.namespace(), "", "metadata.name=" + key.name());
-    var stopListening = takeover.listen(news::release);
-    try (var watch = TypedInformer.start(client, Lease.TYPE, selection, new Random(identity.hashCode()))) {
-      watch.listen((_, lease) -> {
-        if (lease.filter(changed -> holder(changed).equals(identity)).isEmpty()) {
-          news.release();
-        }
-      });
-      while (true) {
-        news.drainPermits();
-        isWatching = watch.synced().isDone();
-        var _ = news.tryAcquire(attempt().toNanos(), TimeUnit.NANOSECONDS);
-      }
-    } catch (InterruptedException ending) {
-      resign("shutting down");
-    } finally {
-      stopListening.run();
+  /** A single failure must not leave the cluster without a leader. */
+  private Next attempt() {
+    var paused = Duration.ofNanos(pausedUntilNanos - SystemTime.CLOCK.monotonicNanos());
+    if (paused.isPositive()) {
+      return Next.after(paused);
     }
-  }
-
-  /** A single failure must not leave the cluster without a leader. Returns the pause until the next attempt. */
-  private Duration attempt() throws InterruptedException {
+    isWatching = watch.synced().isDone();
     try {
-      return round();
+      return Next.after(round());
     } catch (RuntimeException broken) {
       LOG.error("Leader election for lease {} failed; will retry in {}", key, terms.retry(), broken);
-      return terms.retry();
+      return Next.after(terms.retry());
     }
   }
 
-  private Duration round() throws InterruptedException {
+  /** Returns the pause until the next attempt. */
+  private Duration round() {
     if (takeover.isFencedOut()) {
       stepBack("the store rejects its writes");
     }
@@ -155,8 +155,8 @@ public final class Election implements AutoCloseable {
       }
       if (!afterRenewal.getAsBoolean()) {
         resign("it cannot do the leader's work");
-        Thread.sleep(terms.renewDeadline());
-        return Duration.ZERO;
+        pausedUntilNanos = SystemTime.CLOCK.monotonicNanos() + terms.renewDeadline().toNanos();
+        return terms.renewDeadline();
       }
     } else if (leading.isPresent() && isOver(renewed, granted.renewDeadline())) {
       stepBack("the lease could not be renewed");
@@ -247,10 +247,14 @@ public final class Election implements AutoCloseable {
   private boolean ends(Lease lease) {
     var end = seen.plus(leaseTime(lease));
     var left = Duration.between(clock.instant(), end);
-    if (left.isPositive() && left.compareTo(terms.retry()) < 0) {
-      LockSupport.parkNanos(left.toNanos());
+    var patience = left.isPositive() && left.compareTo(terms.retry()) < 0 ? left : Duration.ZERO;
+    try {
+      return Wait.atMost(patience).every(patience).until(() -> !clock.instant().isBefore(end))
+          && !Thread.currentThread().isInterrupted();
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      return false;
     }
-    return !Thread.currentThread().isInterrupted() && !clock.instant().isBefore(end);
   }
 
   private void observe(Lease lease) {

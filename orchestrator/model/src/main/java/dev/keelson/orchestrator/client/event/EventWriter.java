@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.client.event;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -17,7 +20,7 @@ import java.util.concurrent.BlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes events to the API, one after the other, on a thread of its own. */
+/** Writes events to the API, one after the other, on the worker "events". Recorders are for any thread. */
 public final class EventWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
 
@@ -25,19 +28,19 @@ public final class EventWriter implements AutoCloseable {
   private final InstantSource clock;
   private final BlockingQueue<SourcedEvent> waiting = new ArrayBlockingQueue<>(Limits.WAITING_MAX);
   private final Correlator correlator = new Correlator();
-  private final Thread thread;
+  private final Worker worker;
 
   private record SourcedEvent(EventSource source, ObjectEvent event) {}
 
   private EventWriter(ApiClient client, InstantSource clock) {
     this.client = client;
     this.clock = clock;
-    this.thread = Thread.ofVirtual().name("events").unstarted(this::run);
+    this.worker = Workers.SYSTEM.named("events").build(this::writeNext);
   }
 
   public static EventWriter start(ApiClient client, InstantSource clock) {
     var writer = new EventWriter(client, clock);
-    writer.thread.start();
+    writer.worker.start();
     return writer;
   }
 
@@ -58,29 +61,29 @@ public final class EventWriter implements AutoCloseable {
   }
 
   private void offer(EventSource source, ObjectEvent event) {
-    if (!waiting.offer(new SourcedEvent(source, event))) {
+    if (waiting.offer(new SourcedEvent(source, event))) {
+      worker.wake();
+    } else {
       LOG.debug("Dropped an event from {}: {}", source.component(), event.message());
     }
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 
-  private void run() {
-    try {
-      while (true) {
-        var next = waiting.take();
-        try {
-          write(next.source(), next.event());
-        } catch (Refusal | Unreachable lost) {
-          LOG.debug("Failed to write an event from {}: {}", next.source().component(), lost.getMessage());
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next writeNext() {
+    var next = waiting.poll();
+    if (next == null) {
+      return Next.idle();
     }
+    try {
+      write(next.source(), next.event());
+    } catch (Refusal | Unreachable lost) {
+      LOG.debug("Failed to write an event from {}: {}", next.source().component(), lost.getMessage());
+    }
+    return Next.now();
   }
 
   private void write(EventSource source, ObjectEvent event) {

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.client.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.types.meta.v1.Status;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Transfers shared files in pieces. Each is an ordinary API request, with the usual limits of time and memory. */
 public record FileClient(Transport transport) {
@@ -51,11 +53,10 @@ public record FileClient(Transport transport) {
   }
 
   private List<ServerCopy> awaitFailures(SharedFile file, Scope scope) throws IOException, InterruptedException {
-    var copies = copy(file, scope, true);
-    for (int polls = 1; copies.stream().anyMatch(ServerCopy::pending); polls++) {
-      Thread.sleep(POLLING.after(polls));
-      copies = copy(file, scope, false);
-    }
+    var isFirst = new AtomicBoolean(true);
+    List<ServerCopy> copies = Wait.forever().backingOff(POLLING).<List<ServerCopy>, IOException>untilPresent(
+        () -> Optional.of(copy(file, scope, isFirst.getAndSet(false)))
+            .filter(all -> all.stream().noneMatch(ServerCopy::pending))).orElseThrow();
     return copies.stream().filter(copy -> !copy.failure().isEmpty()).toList();
   }
 

@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.client.https;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import java.io.FilterInputStream;
@@ -14,7 +17,6 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +28,7 @@ import java.util.function.Supplier;
  *
  * <p>A machine without power does not close its connections, and waiting requests would never notice. So when nothing
  * has been received while a request waits, the connection is tested, and closed with all its requests if the test
- * fails.
+ * fails. The worker "https-watchdog" does that, and is the only one to replace the client.
  */
 public final class HttpsTransport implements Transport, AutoCloseable {
   /** For opening a connection, and for testing a silent one. */
@@ -47,7 +49,6 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private final Kubeconfig config;
   private final ServerAddress address;
   private final String program;
-  private final Duration silenceMax;
   private final Duration connectMax;
   private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
 
@@ -55,7 +56,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private final AtomicInteger pending = new AtomicInteger();
 
   private final ConnectGate gate = new ConnectGate(FIRST_RESPONSE_MAX);
-  private final Thread watchdog;
+  private final Worker watchdog;
   private volatile HttpClient client;
   private volatile boolean responded;
   private volatile boolean closed;
@@ -74,9 +75,8 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     this.connectMax = connectMax;
     this.config = config;
     this.program = program;
-    this.silenceMax = silenceMax;
     this.client = client(config);
-    this.watchdog = Thread.ofVirtual().name("https-watchdog").start(this::watch);
+    this.watchdog = Workers.SYSTEM.named("https-watchdog").firstAfter(silenceMax).repeat(silenceMax, this::checkAlive);
   }
 
   /** For a user who waits longer: on a slow machine, a TLS handshake or an upload can exceed the usual limits. */
@@ -92,24 +92,17 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private HttpClient client(Kubeconfig config) {
     return address.client(config.tls()).version(HttpClient.Version.HTTP_2)
         .connectTimeout(connectMax)
-        .executor(Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("https-", 0).factory())).build();
+        .executor(Threads.executor("https")).build();
   }
 
-  private void watch() {
-    try {
-      while (true) {
-        Thread.sleep(silenceMax);
-        // a busy server may have answered other requests
-        if (pending.get() > 0 && !responded && !isAlive() && !responded) {
-          var dead = client;
-          client = client(config);
-          dead.shutdownNow();
-        }
-        responded = false;
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+  private void checkAlive() throws InterruptedException {
+    // A busy server may have answered other requests during the test.
+    if (pending.get() > 0 && !responded && !isAlive() && !responded) {
+      var dead = client;
+      client = client(config);
+      dead.shutdownNow();
     }
+    responded = false;
   }
 
   /** Any response counts, whatever its status. */
@@ -261,7 +254,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    watchdog.interrupt();
+    watchdog.cancel();
     client.shutdownNow();
   }
 }

@@ -1,5 +1,9 @@
 package dev.keelson.orchestrator.client.https;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import java.io.IOException;
@@ -34,6 +38,8 @@ import org.slf4j.LoggerFactory;
  * two, and in just that time a node has to learn that pods must not be sent to this server any more.
  *
  * <p>A failed write is repeated on the new server only if it was never sent; otherwise the caller decides.
+ *
+ * <p>Any thread may send. Any thread may also switch servers, while it holds the lock {@code checking}.
  */
 public final class ServerRing implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRing.class);
@@ -51,7 +57,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   private final LearnedServers learned;
   private final String program;
   private final Duration period;
-  private final Thread monitor = Thread.ofVirtual().name("server-monitor").unstarted(this::monitor);
+  private final Worker monitor;
 
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicBoolean answered = new AtomicBoolean();
@@ -63,12 +69,14 @@ public final class ServerRing implements Transport, AutoCloseable {
   private final Runnable stopListening;
   private volatile HttpsTransport current;
   private volatile boolean closed;
+  private int quietPeriods; // only the worker "server-monitor" uses it
 
   private ServerRing(List<Kubeconfig> given, LearnedServers learned, String program, Duration period) {
     this.given = given.stream().map(each -> learned.replacement().map(each::withServer).orElse(each)).toList();
     this.learned = learned;
     this.program = program;
     this.period = period;
+    this.monitor = Workers.SYSTEM.named("server-monitor").firstAfter(period).retryAfter(period).build(this::monitor);
     var preferred = servers().stream().filter(each -> learned.preferred().equals(Optional.of(each.server())));
     this.current = new HttpsTransport(preferred.findFirst().orElse(this.given.getFirst()), program);
     this.stopListening = learned.onSuspicion(this::suspect);
@@ -151,20 +159,13 @@ public final class ServerRing implements Transport, AutoCloseable {
     return failure.getCause() instanceof ConnectException || failure.getCause() instanceof HttpConnectTimeoutException;
   }
 
-  private void monitor() {
-    try {
-      int quietPeriods = 0;
-      while (true) {
-        Thread.sleep(period);
-        quietPeriods = answered.getAndSet(false) || !current.isBusy() ? 0 : quietPeriods + 1;
-        if (serverError.getAndSet(false) || quietPeriods >= (waiting.get() > 0 ? 1 : QUIET_PERIODS_MAX)) {
-          checkCurrent();
-          quietPeriods = 0;
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next monitor() {
+    quietPeriods = answered.getAndSet(false) || !current.isBusy() ? 0 : quietPeriods + 1;
+    if (serverError.getAndSet(false) || quietPeriods >= (waiting.get() > 0 ? 1 : QUIET_PERIODS_MAX)) {
+      checkCurrent();
+      quietPeriods = 0;
     }
+    return Next.after(period);
   }
 
   String url() {
@@ -178,7 +179,7 @@ public final class ServerRing implements Transport, AutoCloseable {
 
   private void suspect(Predicate<String> url) {
     if (url.test(current.url()) && !isCheckQueued.getAndSet(true)) {
-      Thread.ofVirtual().name("server-check").start(this::checkAfresh);
+      Threads.start("server-check", this::checkAfresh);
     }
   }
 
@@ -251,7 +252,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   public void close() {
     closed = true;
     stopListening.run();
-    monitor.interrupt();
+    monitor.cancel();
     current.close();
   }
 }

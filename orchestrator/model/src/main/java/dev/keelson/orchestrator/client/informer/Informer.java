@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
@@ -29,8 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists a resource, then watches it. After a gap it lists again and reports the differences. One thread; a new listener
- * first gets all existing objects, and then every change, under one lock.
+ * Lists a resource, then watches it. After a gap it lists again and reports the differences. The worker "informer" does
+ * that, and the public methods are for any thread. A new listener first gets all existing objects, and then every
+ * change, under one lock.
  */
 public final class Informer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Informer.class);
@@ -59,8 +63,9 @@ public final class Informer implements AutoCloseable {
   private final ReentrantLock notifying = new ReentrantLock();
   private final CompletableFuture<Void> synced = new CompletableFuture<>();
   private final AtomicReference<Optional<ChangeStream>> stream = new AtomicReference<>(Optional.empty());
-  private final Thread thread;
+  private final Worker worker;
   private volatile boolean closed;
+  // The worker owns these.
   private String version = "";
   private Duration pause = PAUSE_MIN;
   private String lastRefusal = "";
@@ -73,7 +78,7 @@ public final class Informer implements AutoCloseable {
     this.random = random;
     this.trimming = trimming;
     this.keptWhole = keptWhole;
-    this.thread = Thread.ofVirtual().name("informer " + type).unstarted(this::run);
+    this.worker = Workers.SYSTEM.named("informer").build(this::listAndWatch);
   }
 
   /** Starts listing; what it knows is complete once {@link #synced} is. */
@@ -95,7 +100,7 @@ public final class Informer implements AutoCloseable {
   static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random,
       Consumer<ObjectNode> trimming, Predicate<ObjectNode> keptWhole) {
     var informer = new Informer(client, type, selection, random, trimming, keptWhole);
-    informer.thread.start();
+    informer.worker.start();
     return informer;
   }
 
@@ -124,35 +129,33 @@ public final class Informer implements AutoCloseable {
   public void close() {
     closed = true;
     stream.get().ifPresent(ChangeStream::close);
-    thread.interrupt();
+    worker.cancel();
   }
 
-  private void run() {
-    while (!closed) {
-      try {
-        if (version.isEmpty()) {
-          list();
-        }
-        follow();
-      } catch (Refusal refused) {
-        relist(refused);
-      } catch (Unreachable broken) {
-        LOG.debug("{}: {}", type, broken.getMessage());
-        boolean soon = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
-        // The store may be restored meanwhile and pass this version again, so that no server could tell.
-        version = "";
-        pause(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
-      } catch (RuntimeException broken) {
-        if (!closed) {
-          LOG.error("Failed to watch {}; will list it again", type, broken);
-        }
-        version = "";
-        pause();
+  private Next listAndWatch() {
+    try {
+      if (version.isEmpty()) {
+        list();
       }
+      return follow();
+    } catch (Refusal refused) {
+      return relist(refused);
+    } catch (Unreachable broken) {
+      LOG.debug("{}: {}", type, broken.getMessage());
+      boolean soon = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
+      // The store may be restored meanwhile and pass this version again, so that no server could tell.
+      version = "";
+      return backOff(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
+    } catch (RuntimeException broken) {
+      if (!closed) {
+        LOG.error("Failed to watch {}; will list it again", type, broken);
+      }
+      version = "";
+      return backOff(PAUSE_MAX);
     }
   }
 
-  private void relist(Refusal refused) {
+  private Next relist(Refusal refused) {
     version = "";
     // Only custom resources disappear, with their CRD. The objects of a built-in resource still exist when an older
     // server or a proxy does not find it; a node would otherwise stop its pods or drop its network policies.
@@ -163,17 +166,16 @@ public final class Informer implements AutoCloseable {
       if (ResourceTypes.isNewer(type)) {
         synced.complete(null);
       }
-      pause();
-      return;
+      return backOff(PAUSE_MAX);
     }
-    boolean fellBehind = refused.reason() == Reason.EXPIRED || refused.reason() == Reason.GONE;
-    if (!fellBehind) {
-      if (!refused.text().equals(lastRefusal)) {
-        LOG.warn("Failed to list or watch {}: {}", type, refused.text());
-      }
-      lastRefusal = refused.text();
-      pause(refused.code() >= 500 ? OUTAGE_PAUSE_MAX : PAUSE_MAX);
+    if (refused.reason() == Reason.EXPIRED || refused.reason() == Reason.GONE) {
+      return Next.now(); // the watch has only fallen behind
     }
+    if (!refused.text().equals(lastRefusal)) {
+      LOG.warn("Failed to list or watch {}: {}", type, refused.text());
+    }
+    lastRefusal = refused.text();
+    return backOff(refused.code() >= 500 ? OUTAGE_PAUSE_MAX : PAUSE_MAX);
   }
 
   private void list() {
@@ -194,7 +196,7 @@ public final class Informer implements AutoCloseable {
     synced.complete(null);
   }
 
-  private void follow() {
+  private Next follow() {
     boolean silent = true;
     try (var changes = client.watch(type, selection, version)) {
       stream.set(Optional.of(changes));
@@ -207,9 +209,8 @@ public final class Informer implements AutoCloseable {
     } finally {
       stream.set(Optional.empty());
     }
-    if (silent) {
-      pause(); // A server that cannot convert the next change ends the watch, and would do so without a rest.
-    }
+    // A server that cannot convert the next change ends the watch, and would do so again at once.
+    return silent ? backOff(PAUSE_MAX) : Next.now();
   }
 
   private void publish(ChangeEvent change) {
@@ -283,20 +284,9 @@ public final class Informer implements AutoCloseable {
     }
   }
 
-  private void pause() {
-    pause(PAUSE_MAX);
-  }
-
-  private void pause(Duration max) {
-    if (closed) {
-      return;
-    }
-    try {
-      var now = pause.compareTo(max) < 0 ? pause : max;
-      Thread.sleep(now.plusMillis(random.nextLong(now.toMillis())));
-      pause = now.multipliedBy(2);
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next backOff(Duration max) {
+    var now = pause.compareTo(max) < 0 ? pause : max;
+    pause = now.multipliedBy(2);
+    return Next.after(now.plusMillis(random.nextLong(now.toMillis())));
   }
 }

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.client.join;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.https.ServerAddress;
 import dev.keelson.orchestrator.pki.DetachedSignature;
 import dev.keelson.orchestrator.pki.NodeCredentials;
@@ -58,6 +59,9 @@ public final class ClusterDiscovery {
 
   private final JoinTicket ticket;
   private final InstantSource clock;
+  private final Duration patience;
+  private Instant deadline;
+  private boolean isExtended;
 
   /** Why one server did not accept the ticket. */
   private static final class Failure extends Exception {
@@ -82,9 +86,11 @@ public final class ClusterDiscovery {
     PERMANENT
   }
 
-  private ClusterDiscovery(JoinTicket ticket, InstantSource clock) {
+  private ClusterDiscovery(JoinTicket ticket, InstantSource clock, Duration patience) {
     this.ticket = ticket;
     this.clock = clock;
+    this.patience = patience;
+    this.deadline = clock.instant().plus(patience);
   }
 
   /**
@@ -97,30 +103,29 @@ public final class ClusterDiscovery {
    */
   public static DiscoveredCluster verify(JoinTicket ticket, InstantSource clock, Duration patience)
       throws InterruptedException {
-    return new ClusterDiscovery(ticket, clock).verify(patience);
+    var discovery = new ClusterDiscovery(ticket, clock, patience);
+    return Wait.forever().every(PAUSE).<DiscoveredCluster, RuntimeException>untilPresent(discovery::tryEachServer)
+        .orElseThrow();
   }
 
-  private DiscoveredCluster verify(Duration patience) throws InterruptedException {
-    var end = clock.instant().plus(patience);
-    boolean checked = false;
-    while (true) {
-      var failures = new ArrayList<Failure>();
-      for (var server : ticket.servers()) {
-        try {
-          return verify(server);
-        } catch (Failure failure) {
-          failures.add(failure);
-        }
+  /** Returns nothing if another attempt may succeed, and there is time for one. */
+  private Optional<DiscoveredCluster> tryEachServer() throws InterruptedException {
+    var failures = new ArrayList<Failure>();
+    for (var server : ticket.servers()) {
+      try {
+        return Optional.of(verify(server));
+      } catch (Failure failure) {
+        failures.add(failure);
       }
-      if (!checked && failures.stream().anyMatch(failure -> failure.kind == Kind.TEMPORARY)) {
-        checked = true;
-        end = clock.instant().plus(patience); // a slow start must not use up the time for registering the token
-      }
-      if (failures.stream().anyMatch(failure -> failure.kind == Kind.PERMANENT) || !clock.instant().isBefore(end)) {
-        throw error(failures);
-      }
-      Thread.sleep(PAUSE);
     }
+    if (!isExtended && failures.stream().anyMatch(failure -> failure.kind == Kind.TEMPORARY)) {
+      isExtended = true;
+      deadline = clock.instant().plus(patience); // a slow start must not use up the time for registering the token
+    }
+    if (failures.stream().anyMatch(failure -> failure.kind == Kind.PERMANENT) || !clock.instant().isBefore(deadline)) {
+      throw error(failures);
+    }
+    return Optional.empty();
   }
 
   private DiscoveredCluster verify(String server) throws Failure, InterruptedException {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 
 /** Finds the URLs at which other machines reach a cluster's API. */
 public final class ServerUrls {
@@ -55,7 +55,7 @@ public final class ServerUrls {
   }
 
   private static boolean anyAnswers(List<String> urls, Kubeconfig config) throws InterruptedException {
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var threads = Threads.executor("server probe")) {
       return threads.invokeAny(urls.stream().<Callable<Boolean>>map(url -> () -> {
         try (var transport = new HttpsTransport(new Kubeconfig(url, config.tls(), config.token()), "keelson")) {
           return new RestClient(transport).read("/version").has("gitVersion");

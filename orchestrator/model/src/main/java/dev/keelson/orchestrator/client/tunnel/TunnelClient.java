@@ -1,6 +1,11 @@
 package dev.keelson.orchestrator.client.tunnel;
 
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Task;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.tunnel.TunnelConnection.Rejected;
@@ -9,21 +14,22 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a control connection to each server, and opens the streams that they request. */
+/**
+ * Keeps a control connection to each server, and opens the streams that they request. The worker "tunnel servers" owns
+ * {@code controls}, and starts a worker "tunnel control" for each server. Each stream has a thread.
+ */
 public final class TunnelClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
   private static final Duration SILENCE_MAX = TunnelProtocol.PING_INTERVAL.plusSeconds(15);
@@ -40,16 +46,18 @@ public final class TunnelClient implements AutoCloseable {
   private final SequencedMap<String, Path> given = new LinkedHashMap<>();
   private final LearnedServers learned;
   private final Duration silenceMax;
-  private final Set<String> followed = ConcurrentHashMap.newKeySet();
+  private final Map<String, Worker> controls = new HashMap<>();
   private final Semaphore streams = new Semaphore(STREAMS_MAX);
-  private final ExecutorService threads =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("tunnel-", 0).factory());
+  private final ExecutorService threads = Threads.executor("tunnel stream");
+  private final Worker follower;
 
   private TunnelClient(String node, InetSocketAddress agent, LearnedServers learned, Duration silenceMax) {
     this.query = "?node=" + node;
     this.agent = agent;
     this.learned = learned;
     this.silenceMax = silenceMax;
+    this.follower = Workers.SYSTEM.named("tunnel servers").cleanUp(() -> controls.values().forEach(Worker::cancel))
+        .build(this::followServers);
   }
 
   /**
@@ -68,7 +76,7 @@ public final class TunnelClient implements AutoCloseable {
     for (var file : kubeconfigs) {
       client.given.putIfAbsent(Kubeconfig.read(file).server(), file);
     }
-    client.spawn(client::followServers);
+    client.follower.start();
     return client;
   }
 
@@ -79,37 +87,47 @@ public final class TunnelClient implements AutoCloseable {
     return servers;
   }
 
-  private void followServers() {
-    do {
-      servers().forEach((url, kubeconfig) -> {
-        if (followed.add(url)) {
-          spawn(() -> stayConnected(url, kubeconfig));
-        }
-      });
-    } while (sleep(PAUSE_MAX));
+  private Next followServers() {
+    controls.values().removeIf(Worker::hasEnded);
+    servers().forEach((url, kubeconfig) -> {
+      if (!controls.containsKey(url)) {
+        controls.put(url,
+            Workers.SYSTEM.named("tunnel control").retryAfter(PAUSE_MAX).start(new Control(url, kubeconfig)));
+      }
+    });
+    return Next.after(PAUSE_MAX);
   }
 
   /** A server that has left the list keeps its connection until it closes it, because it may still serve requests. */
-  private void stayConnected(String url, Path kubeconfig) {
-    var pause = PAUSE_MIN;
-    boolean reported = false;
-    try {
-      do {
-        try (var connection = TunnelConnection.open(url, kubeconfig, TunnelProtocol.CONTROL_PATH + query)) {
-          LOG.info("Opened the fallback tunnel to {}", url);
-          pause = PAUSE_MIN;
-          reported = false;
-          connection.control(silenceMax, () -> spawn(() -> stream(url, kubeconfig)));
-        } catch (IOException failed) {
-          if (!reported && !threads.isShutdown()) {
-            LOG.info("The fallback tunnel to {} is down; will retry: {}", url, Causes.ofConnection(failed));
-          }
-          reported = true;
-          pause = nextPause(pause, failed);
+  private final class Control implements Task {
+    private final String url;
+    private final Path kubeconfig;
+    private Duration pause = PAUSE_MIN;
+    private boolean reported;
+
+    Control(String url, Path kubeconfig) {
+      this.url = url;
+      this.kubeconfig = kubeconfig;
+    }
+
+    @Override
+    public Next run() {
+      if (!servers().containsKey(url)) {
+        return Next.done();
+      }
+      try (var connection = TunnelConnection.open(url, kubeconfig, TunnelProtocol.CONTROL_PATH + query)) {
+        LOG.info("Opened the fallback tunnel to {}", url);
+        pause = PAUSE_MIN;
+        reported = false;
+        connection.control(silenceMax, () -> spawn(() -> stream(url, kubeconfig)));
+      } catch (IOException failed) {
+        if (!reported && !threads.isShutdown()) {
+          LOG.info("The fallback tunnel to {} is down; will retry: {}", url, Causes.ofConnection(failed));
         }
-      } while (sleep(pause) && servers().containsKey(url));
-    } finally {
-      followed.remove(url);
+        reported = true;
+        pause = nextPause(pause, failed);
+      }
+      return Next.after(pause);
     }
   }
 
@@ -144,19 +162,10 @@ public final class TunnelClient implements AutoCloseable {
     }
   }
 
-  /** Returns false if the client is closed. */
-  private boolean sleep(Duration pause) {
-    try {
-      Thread.sleep(pause);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    return !threads.isShutdown();
-  }
-
   /** Interrupting a virtual thread closes the socket on which it waits. */
   @Override
   public void close() {
     threads.shutdownNow();
+    follower.close();
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.tunnel;
 
 import dev.keelson.base.GoDialer;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
@@ -101,7 +102,7 @@ final class TunnelConnection implements Closeable {
     plain.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
     plain.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, seconds);
     try (var local = GoDialer.connect(agent.getAddress(), agent.getPort(), CONNECT_MAX)) {
-      Thread.ofVirtual().name("tunnel response").start(() -> copyToServer(local));
+      Threads.start("tunnel response", () -> copyToServer(local));
       // If the agent has closed first, the rest is discarded: closing now could drop the end of its response.
       var _ = copy(input, local.getOutputStream()) || copy(input, OutputStream.nullOutputStream());
     }
