@@ -2,6 +2,9 @@ package dev.keelson.orchestrator.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -18,7 +21,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one controller: takes keys from its queue with several worker threads, and requeues them as the controller
- * requests.
+ * Runs one controller: several workers take keys from its queue, and requeue them as the controller requests. They
+ * share only the queue and the controller.
  */
 public final class ControlLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
@@ -40,7 +42,7 @@ public final class ControlLoop implements AutoCloseable {
   private final Controller controller;
   private final WorkQueue<ObjectKey> queue;
   private final QueueMetrics metrics;
-  private final List<Thread> threads = new ArrayList<>();
+  private final List<Worker> workers = new ArrayList<>(); // complete when start returns
 
   private ControlLoop(Controller controller, InstantSource clock, QueueMetrics metrics) {
     this.controller = controller;
@@ -54,10 +56,10 @@ public final class ControlLoop implements AutoCloseable {
       Controller controller, Informers informers, InstantSource clock, WorkMetrics metrics) {
     var loop = new ControlLoop(controller, clock, metrics.queue(controller.name()));
     controller.watch(loop.sources(informers));
-    var known = loop.known(informers);
     for (int i = 0; i < controller.workers(); i++) {
-      loop.run(controller.name() + "-" + i, () -> loop.work(known));
+      loop.workers.add(Workers.SYSTEM.named(controller.name()).build(loop::workOnNextKey));
     }
+    var _ = loop.known(informers).thenRun(() -> loop.workers.forEach(Worker::start));
     return loop;
   }
 
@@ -70,11 +72,7 @@ public final class ControlLoop implements AutoCloseable {
   public void close() {
     queue.close();
     metrics.leave();
-    threads.forEach(Thread::interrupt);
-  }
-
-  private void run(String name, Runnable task) {
-    threads.add(Thread.ofVirtual().name(name).start(task));
+    workers.forEach(Worker::cancel);
   }
 
   private Sources sources(Informers informers) {
@@ -119,7 +117,10 @@ public final class ControlLoop implements AutoCloseable {
 
       @Override
       public void every(Duration period, Supplier<Stream<ObjectKey>> keys) {
-        run(controller.name() + "-now-and-then", () -> wakeEvery(period, keys, known(informers)));
+        workers.add(Workers.SYSTEM.named(controller.name() + "-periodic").retryAfter(period).build(() -> {
+          keys.get().forEach(queue::add);
+          return Next.after(period);
+        }));
       }
     };
   }
@@ -131,31 +132,17 @@ public final class ControlLoop implements AutoCloseable {
         .orElse(synced);
   }
 
-  private void wakeEvery(Duration period, Supplier<Stream<ObjectKey>> keys, CompletableFuture<Void> known) {
-    try {
-      known.join();
-      while (!Thread.currentThread().isInterrupted()) {
-        keys.get().forEach(queue::add);
-        Thread.sleep(period);
-      }
-    } catch (InterruptedException | CompletionException ending) {
-      Thread.currentThread().interrupt();
+  private Next workOnNextKey() throws InterruptedException {
+    var key = queue.take();
+    if (key.isEmpty()) {
+      return Next.done();
     }
-  }
-
-  private void work(CompletableFuture<Void> known) {
     try {
-      known.join();
-      for (var key = queue.take(); key.isPresent(); key = queue.take()) {
-        try {
-          attempt(key.get());
-        } finally {
-          queue.done(key.get());
-        }
-      }
-    } catch (InterruptedException | CompletionException ending) {
-      Thread.currentThread().interrupt();
+      attempt(key.get());
+    } finally {
+      queue.done(key.get());
     }
+    return Next.now();
   }
 
   private void attempt(ObjectKey key) {
@@ -180,10 +167,9 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  /** Conflicts, and a missing object for a few seconds, are routine: they only mean that the cache was stale. */
   private void report(ObjectKey key, RuntimeException cause) {
     switch (cause) {
-      case Refusal refusal when refusal.reason() == Reason.CONFLICT || isDeleted(key, refusal) ->
+      case Refusal refusal when isStaleCache(key, refusal, queue.failures(key)) ->
           LOG.debug("{} {}: {}", controller.name(), key, refusal.text());
       case Refusal refusal ->
           LOG.warn("Controller {} failed to sync {}; will retry: {}", controller.name(), key, refusal.text());
@@ -192,9 +178,13 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  /** If the failure lasts, what is missing is another object with the same name. */
-  private boolean isDeleted(ObjectKey key, Refusal refusal) {
-    return refusal.reason() == Reason.NOT_FOUND && queue.failures(key) <= STALE_FAILURES_MAX
+  /**
+   * Conflicts, and a missing object for a few seconds, are routine: they only mean that the cache was stale. If the
+   * failure lasts, what is missing is another object with the same name.
+   */
+  static boolean isStaleCache(ObjectKey key, Refusal refusal, int failures) {
+    boolean isDeleted = refusal.reason() == Reason.NOT_FOUND
         && refusal.details().filter(details -> details.name().equals(key.name())).isPresent();
+    return refusal.reason() == Reason.CONFLICT || (isDeleted && failures <= STALE_FAILURES_MAX);
   }
 }

@@ -37,7 +37,7 @@ public interface Sources {
   /** Wakes a key in a while. */
   void wakeAfter(ObjectKey key, Duration delay);
 
-  /** Adds these keys periodically, even without changes. */
+  /** Adds these keys periodically, even without changes. Call it before {@link Controller#watch} returns. */
   void every(Duration period, Supplier<Stream<ObjectKey>> keys);
 
   /** Any change of such an object wakes its own key. */

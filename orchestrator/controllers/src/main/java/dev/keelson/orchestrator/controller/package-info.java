@@ -1,5 +1,5 @@
 /**
- * The framework for controllers: their interface, the watches that trigger them, and the threads that run them.
+ * The framework for controllers: their interface, the watches that trigger them, and the workers that run them.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.controller.Controller}. A loop owns the queue of keys; controllers need
  * no state, since they can read everything again. Each package below this one has the controllers of related kinds.

@@ -1,6 +1,10 @@
 package dev.keelson.orchestrator.controller.machine;
 
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.liveness.Reachability;
@@ -14,11 +18,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects the evidence for the {@link LossDetector} of each machine. */
+/**
+ * Collects the evidence for the {@link LossDetector} of each machine. Each machine has a worker "machine" that probes
+ * it, and each request to a peer has a thread. The informer of nodes adds and removes machines; any thread may query.
+ */
 public final class MachineMonitor implements MachineStates, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MachineMonitor.class);
 
@@ -55,19 +63,22 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
   private static final class Machine {
     final InetSocketAddress address;
     final LossDetector detector;
-    final Thread thread;
+    final Worker worker;
     /** Peers that have not responded yet. */
     final Set<String> asked = ConcurrentHashMap.newKeySet();
     /** The last result of each peer, so that only changes are logged. */
     final Map<String, Reachability> results = new ConcurrentHashMap<>();
     volatile Node node;
     volatile boolean local;
+    // The worker owns these.
+    boolean isProbed;
+    long inquiryDue;
 
-    Machine(Node node, InetSocketAddress address, LossDetector detector, Consumer<Machine> work) {
+    Machine(Node node, InetSocketAddress address, LossDetector detector, Function<Machine, Next> probe) {
       this.node = node;
       this.address = address;
       this.detector = detector;
-      this.thread = Thread.ofVirtual().name("machine " + node.name()).unstarted(() -> work.accept(this));
+      this.worker = Workers.SYSTEM.named("machine").build(() -> probe.apply(this));
     }
   }
 
@@ -88,46 +99,41 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
         return;
       }
       machines.remove(node.name());
-      known.thread.interrupt();
+      known.worker.cancel();
     }
     if (address.isPresent()) {
       var detector = new LossDetector(time, () -> new HeartbeatPace(nodes.get()).period());
-      var machine = new Machine(node, address.get(), detector, this::watch);
+      var machine = new Machine(node, address.get(), detector, this::probe);
       machines.put(node.name(), machine);
-      machine.thread.start();
+      machine.worker.start();
     }
   }
 
-  private void watch(Machine machine) {
-    if (peers.isThisMachine(machine.address.getAddress())) {
-      machine.local = true;
-      return;
+  private Next probe(Machine machine) {
+    if (!machine.isProbed) {
+      if (peers.isThisMachine(machine.address.getAddress())) {
+        machine.local = true;
+        return Next.done();
+      }
+      machine.isProbed = true;
+      machine.inquiryDue = time.monotonicNanos();
     }
     var detector = machine.detector;
-    long inquiryDue = time.monotonicNanos();
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        long began = time.monotonicNanos();
-        peers.watch(machine.address, detector.isAnswering() ? FIRST_PROBE : PROBE, detector::probed);
-        var inquiry = detector.inquiry();
-        if (inquiry.isEmpty()) {
-          machine.results.clear();
-          inquiryDue = began;
-        } else if (detector.isUrgent() ? !detector.isConfirmed() : began - inquiryDue >= 0) {
-          inquire(machine, inquiry.getAsLong());
-          inquiryDue = began + pauseAfterInquiry(detector).toNanos();
-          report(machine);
-        } else if (detector.isUrgent()) {
-          report(machine);
-        }
-        if (!detector.isUrgent()) {
-          var rest = (detector.isAnswering() ? PERIOD : SLOW_PERIOD).minusNanos(time.monotonicNanos() - began);
-          time.pause(rest.isPositive() ? rest : Duration.ZERO);
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+    long began = time.monotonicNanos();
+    peers.watch(machine.address, detector.isAnswering() ? FIRST_PROBE : PROBE, detector::probed);
+    var inquiry = detector.inquiry();
+    if (inquiry.isEmpty()) {
+      machine.results.clear();
+      machine.inquiryDue = began;
+    } else if (detector.isUrgent() ? !detector.isConfirmed() : began - machine.inquiryDue >= 0) {
+      inquire(machine, inquiry.getAsLong());
+      machine.inquiryDue = began + pauseAfterInquiry(detector).toNanos();
+      report(machine);
+    } else if (detector.isUrgent()) {
+      report(machine);
     }
+    return detector.isUrgent() ? Next.now()
+        : Next.after((detector.isAnswering() ? PERIOD : SLOW_PERIOD).minusNanos(time.monotonicNanos() - began));
   }
 
   private Duration pauseAfterInquiry(LossDetector detector) {
@@ -160,7 +166,7 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
 
   private void ask(Machine machine, long inquiry, String peer, Supplier<Reachability> request) {
     if (machine.asked.add(peer)) {
-      Thread.ofVirtual().name("inquiry").start(() -> {
+      Threads.start("inquiry", () -> {
         try {
           var result = request.get();
           if (machine.results.put(peer, result) != result) {
@@ -208,6 +214,6 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
 
   @Override
   public void close() {
-    machines.values().forEach(machine -> machine.thread.interrupt());
+    machines.values().forEach(machine -> machine.worker.cancel());
   }
 }
