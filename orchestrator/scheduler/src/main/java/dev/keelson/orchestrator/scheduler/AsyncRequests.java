@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.scheduler;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Refusal;
 import java.util.List;
@@ -40,7 +41,7 @@ final class AsyncRequests implements AutoCloseable {
   /** Waits for a place, not for the errand. */
   void send(Runnable request) throws InterruptedException {
     places.acquire();
-    Thread.ofVirtual().name("scheduler-errand").start(() -> {
+    Threads.start("scheduler-errand", () -> {
       try {
         request.run();
       } catch (Refusal | Unreachable lost) {

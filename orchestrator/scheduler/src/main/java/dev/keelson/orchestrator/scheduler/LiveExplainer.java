@@ -2,6 +2,8 @@ package dev.keelson.orchestrator.scheduler;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.informer.Informers;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -25,7 +27,6 @@ import dev.keelson.orchestrator.types.core.v1.PodSchedulingGate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -84,8 +85,10 @@ public final class LiveExplainer implements AutoCloseable {
     } finally {
       long request = ++requests;
       turn.unlock();
-      CompletableFuture.delayedExecutor(Limits.EXPLANATION_LINGER.toMillis(), MILLISECONDS, Thread::startVirtualThread)
-          .execute(() -> releaseAfter(request));
+      Workers.SYSTEM.named("explainer linger").firstAfter(Limits.EXPLANATION_LINGER).start(() -> {
+        releaseAfter(request);
+        return Next.done();
+      });
     }
   }
 

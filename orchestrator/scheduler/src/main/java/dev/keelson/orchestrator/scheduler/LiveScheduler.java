@@ -1,6 +1,9 @@
 package dev.keelson.orchestrator.scheduler;
 
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -29,16 +32,18 @@ import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Schedules pods until it is closed: processes changes, takes the next pod from the queue, and finds a node for it. */
+/**
+ * Schedules pods until it is closed: processes changes, takes the next pod from the queue, and finds a node for it. The
+ * worker "scheduler" owns all state; other threads only add to the inbox.
+ */
 public final class LiveScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveScheduler.class);
 
@@ -53,7 +58,7 @@ public final class LiveScheduler implements AutoCloseable {
   private final Observation observation;
   private final Cycle cycle;
   private final Lister<Pod> pods;
-  private final Thread thread;
+  private final Worker worker;
 
   /** To the world outside. */
   public record Dependencies(ApiClient client, EventRecorder events, InstantSource clock, RandomGenerator random,
@@ -68,17 +73,17 @@ public final class LiveScheduler implements AutoCloseable {
     var profiles = configuration.profiles();
     observation = new Observation(pods, informers.of(Node.TYPE), state, queue, profiles::containsKey);
     cycle = new Cycle(dependencies, state, queue, inbox, informers, profiles);
-    // Without the informers for devices: an older server forbids them, and other pods must not wait for that.
-    var synced = informers.synced();
-    thread = Thread.ofPlatform().name("scheduler").daemon().unstarted(() -> run(synced));
+    worker = Workers.SYSTEM.named("scheduler").onPlatformThread().cleanUp(metrics::leave).build(this::step);
   }
 
   /** Starts; the first pod is placed when all that there is is known. */
   public static LiveScheduler start(Dependencies dependencies, Informers informers,
       SchedulerConfiguration configuration) {
     var scheduler = new LiveScheduler(dependencies, informers, configuration);
+    // Without the informers for devices: an older server forbids them, and other pods must not wait for that.
+    var synced = informers.synced();
     scheduler.listen(informers);
-    scheduler.thread.start();
+    var _ = synced.thenRun(scheduler.worker::start);
     return scheduler;
   }
 
@@ -119,33 +124,25 @@ public final class LiveScheduler implements AutoCloseable {
   /** Afterwards nothing is decided any more, and what was decided has been carried out. */
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
     try {
-      thread.join();
+      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }
     cycle.close();
   }
 
-  private void run(CompletableFuture<Void> synced) {
-    try {
-      synced.join();
-      while (!Thread.currentThread().isInterrupted()) {
-        inbox.take(timeout()).forEach(this::look);
-        cycle.lookAtDevices();
-        cycle.lookAtVolumes();
-        var next = queue.poll(clock.instant());
-        if (next.isPresent()) {
-          schedule(next.get());
-        }
-        metrics.waiting(queue.sizes());
-      }
-    } catch (InterruptedException | CompletionException ending) {
-      Thread.currentThread().interrupt();
-    } finally {
-      metrics.leave();
+  private Next step() throws InterruptedException {
+    inbox.take(timeout()).forEach(this::look);
+    cycle.lookAtDevices();
+    cycle.lookAtVolumes();
+    var next = queue.poll(clock.instant());
+    if (next.isPresent()) {
+      schedule(next.get());
     }
+    metrics.waiting(queue.sizes());
+    return Next.now();
   }
 
   /** Until a pod's time has come. */
