@@ -1,16 +1,20 @@
 package dev.keelson.serving.accept;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Accepts connections from a socket and serves each on a thread of its own, up to a limit. Further clients wait in the
- * kernel's queue until a connection ends. It stops when the socket is closed.
+ * kernel's queue until a connection ends. A worker accepts, and ends when the socket is closed.
  */
 public final class Acceptor {
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
@@ -38,51 +42,58 @@ public final class Acceptor {
   /** Limits the total time of a connection. With only read timeouts, a slow client could hold a slot for hours. */
   public static Service within(Duration timeMax, Service service) {
     return client -> {
-      var limit = Thread.ofVirtual().name("connection timeout").start(() -> end(client, timeMax));
+      var limit = Workers.SYSTEM.named("connection timeout").firstAfter(timeMax).start(() -> end(client));
       try {
         service.serve(client);
       } finally {
-        limit.interrupt();
+        limit.cancel();
       }
     };
   }
 
-  private static void end(Socket client, Duration timeMax) {
+  private static Next end(Socket client) {
     try {
-      Thread.sleep(timeMax);
       client.close();
-    } catch (InterruptedException served) {
-      Thread.currentThread().interrupt();
     } catch (IOException gone) {
       LOG.debug("Client connection closed: {}", gone.getMessage());
     }
+    return Next.done();
   }
 
-  /** Begins, on a thread of this name. */
+  /** Begins, on a worker of this name, which must be a constant. */
   public void start(String name) {
-    Thread.ofVirtual().name(name).start(() -> {
-      try {
-        run();
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    Workers.SYSTEM.named(name).start(this::acceptNext);
   }
 
   /** Serves until the socket is closed. */
   public void run() throws InterruptedException {
-    while (!serverSocket.isClosed()) {
-      permits.acquire();
-      try {
-        var client = serverSocket.accept();
-        Thread.ofVirtual().name("connection").start(() -> serve(client));
-      } catch (IOException failed) {
-        permits.release(); // the socket is closed, or one client was gone before it was taken
-        if (!serverSocket.isClosed()) {
-          LOG.debug("Failed to accept a connection: {}", failed.getMessage());
-          Thread.sleep(PAUSE);
-        }
+    var worker = Workers.SYSTEM.named("accept").onPlatformThread().start(this::acceptNext);
+    try {
+      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
+    } finally {
+      worker.cancel();
+    }
+    if (!serverSocket.isClosed()) {
+      throw new IllegalStateException("the worker that accepts connections has died");
+    }
+  }
+
+  private Next acceptNext() throws InterruptedException {
+    if (serverSocket.isClosed()) {
+      return Next.done();
+    }
+    permits.acquire();
+    try {
+      var client = serverSocket.accept();
+      Threads.start("connection", () -> serve(client));
+      return Next.now();
+    } catch (IOException failed) {
+      permits.release(); // the socket is closed, or one client was gone before it was taken
+      if (serverSocket.isClosed()) {
+        return Next.done();
       }
+      LOG.debug("Failed to accept a connection: {}", failed.getMessage());
+      return Next.after(PAUSE);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.keelson.serving.lifecycle;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +41,7 @@ public final class TrainedClasses {
   public static void initializeInBackground(LongSupplier monotonicNanos) {
     String list = System.getProperty("keelson.aot.classes");
     if (list != null) {
-      Thread.ofPlatform().daemon().name("initialize").start(() -> initializeWhenIdle(Path.of(list), monotonicNanos));
+      Threads.startPlatform("initialize", () -> initializeWhenIdle(Path.of(list), monotonicNanos));
     }
   }
 
@@ -56,13 +58,19 @@ public final class TrainedClasses {
 
   /** Returns after that many periods in a row in which neither requests, compilers nor RocksDB have had much to do. */
   static void awaitIdle(LongSupplier cpuNanos, Duration period, int periods) throws InterruptedException {
-    long before = cpuNanos.getAsLong();
-    int idle = 0;
-    while (idle < periods) {
-      Thread.sleep(period);
-      long after = cpuNanos.getAsLong();
-      idle = after - before > IDLE_CPU.toNanos() ? 0 : idle + 1;
-      before = after;
+    var idle = new IdlePeriods();
+    var _ = Wait.forever().every(period).until(() -> idle.count(cpuNanos.getAsLong()) >= periods);
+  }
+
+  /** Counts consecutive idle periods. The first sample only begins the first period. */
+  private static final class IdlePeriods {
+    private int periods = -1;
+    private long before;
+
+    int count(long cpuNanos) {
+      periods = cpuNanos - before > IDLE_CPU.toNanos() ? 0 : periods + 1;
+      before = cpuNanos;
+      return periods;
     }
   }
 

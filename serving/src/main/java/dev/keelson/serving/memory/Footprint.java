@@ -2,6 +2,7 @@ package dev.keelson.serving.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -14,7 +15,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Limits the growth of this process' heap, and returns unused memory to the kernel whenever the process is idle. */
+/**
+ * Limits the growth of this process' heap, and returns unused memory to the kernel whenever the process is idle. The
+ * worker "footprint" owns all fields.
+ */
 public final class Footprint {
   private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final int ARRAY_BYTES = 512 << 10;
@@ -66,7 +70,12 @@ public final class Footprint {
     pool("Tenured Gen").ifPresent(old -> {
       var footprint = new Footprint(pool("Eden Space").orElseThrow(), old, profile, period, pressure);
       footprint.growth.limit();
-      Thread.ofPlatform().name("footprint").daemon().start(() -> footprint.watch(period));
+      var worker = Workers.SYSTEM.named("footprint").onPlatformThread().firstAfter(period)
+          .repeat(period, footprint::releaseIfIdle);
+      if (System.getProperty("keelson.aot", "").startsWith("training")) {
+        // A training is never idle, and these classes belong in the AOT cache.
+        worker.post(() -> footprint.run(IdlePlan.Step.COLLECT));
+      }
     });
   }
 
@@ -74,21 +83,11 @@ public final class Footprint {
     return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getName().equals(name)).findFirst();
   }
 
-  private void watch(Duration period) {
-    if (System.getProperty("keelson.aot", "").startsWith("training")) {
-      run(IdlePlan.Step.COLLECT); // a training is never idle, and these classes belong in the AOT cache
-    }
-    try {
-      while (true) {
-        Thread.sleep(period);
-        var step = plan.next(sample());
-        if (step != IdlePlan.Step.NONE) {
-          run(step);
-          plan.done(step, sample());
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private void releaseIfIdle() {
+    var step = plan.next(sample());
+    if (step != IdlePlan.Step.NONE) {
+      run(step);
+      plan.done(step, sample());
     }
   }
 

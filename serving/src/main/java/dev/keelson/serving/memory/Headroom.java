@@ -1,6 +1,8 @@
 package dev.keelson.serving.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.time.Duration;
@@ -31,34 +33,37 @@ public record Headroom(long minFreePercent, long maxFreePercent, long periodMill
 
   /** Adjusts Java's manageable options from now on. Does nothing with other collectors. */
   public static void maintain() {
-    Thread.ofVirtual().name("headroom").start(() -> {
-      try {
-        // Java's management classes cost memory, so a small heap does without them.
-        while (Runtime.getRuntime().totalMemory() >> 20 <= SMALL_MIB_MAX) {
-          Thread.sleep(PERIOD);
-        }
-        for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
-          if (pool.getName().equals("G1 Old Gen")) {
-            follow(pool);
-          }
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
+    Workers.SYSTEM.named("headroom").start(() -> {
+      // Java's management classes cost memory, so a small heap does without them.
+      if (Runtime.getRuntime().totalMemory() >> 20 <= SMALL_MIB_MAX) {
+        return Next.after(PERIOD);
       }
+      for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
+        if (pool.getName().equals("G1 Old Gen")) {
+          Workers.SYSTEM.named("headroom").repeat(PERIOD, new Adjuster(pool)::adjust);
+        }
+      }
+      return Next.done();
     });
   }
 
-  private static void follow(MemoryPoolMXBean old) throws InterruptedException {
-    var vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    var given = read(vm);
-    var current = given;
-    while (true) {
+  /** The worker "headroom" owns all fields. */
+  private static final class Adjuster {
+    private final HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    private final Headroom given = read(vm);
+    private final MemoryPoolMXBean old;
+    private Headroom current = given;
+
+    Adjuster(MemoryPoolMXBean old) {
+      this.old = old;
+    }
+
+    void adjust() {
       var next = given.at(old.getUsage().getUsed() >> 20);
       if (!next.equals(current)) {
         next.write(vm, next.maxFreePercent > current.maxFreePercent);
         current = next;
       }
-      Thread.sleep(PERIOD);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.keelson.serving.owner;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -19,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets a server in a node of {@code keelson up} query a process outside about clients that it cannot see itself. One
@@ -62,14 +63,14 @@ public final class OwnerQueries {
     Files.deleteIfExists(socket);
     var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
     Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-    Thread.ofPlatform().daemon().name("owner-queries").start(() -> {
-      while (listener.isOpen()) {
-        try (var channel = listener.accept()) {
-          var in = new DataInputStream(Channels.newInputStream(channel));
-          Channels.newOutputStream(channel).write(check.isAdministrator(new Connection(end(in), end(in))) ? 1 : 0);
-        } catch (IOException | RuntimeException _) {
-          LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos()); // the server logs that it got no response
-        }
+    Workers.SYSTEM.named("owner-queries").onPlatformThread().start(() -> {
+      try (var channel = listener.accept()) {
+        var in = new DataInputStream(Channels.newInputStream(channel));
+        Channels.newOutputStream(channel).write(check.isAdministrator(new Connection(end(in), end(in))) ? 1 : 0);
+        return Next.now();
+      } catch (IOException | RuntimeException _) {
+        // The server logs that it got no response.
+        return listener.isOpen() ? Next.after(PAUSE_AFTER_FAILURE) : Next.done();
       }
     });
     return listener;
