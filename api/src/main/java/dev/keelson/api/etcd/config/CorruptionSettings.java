@@ -16,20 +16,14 @@ public record CorruptionSettings(
   private static final String INTERVAL = "corrupt-check-time";
   private static final String COMPACTION_INTERVAL = "compact-hash-check-time";
   private static final Duration SERVER_INTERVAL = Duration.ofHours(1);
-  private static final Duration DEFAULT_COMPACTION_INTERVAL = Duration.ofMinutes(1);
 
   static CorruptionSettings read(Values values, FeatureGates gates) throws ConfigException {
     // Release 0.2.0 started with any duration, so none is refused.
-    var interval = positiveOr(values.duration(INTERVAL), Duration.ZERO);
+    var interval = values.positiveDurationOrDefault(INTERVAL);
     boolean afterCompactions = values.bool("compact-hash-check-enabled") || gates.compactHashCheck();
-    var compactionInterval = afterCompactions
-        ? positiveOr(values.duration(COMPACTION_INTERVAL), DEFAULT_COMPACTION_INTERVAL) : Duration.ZERO;
+    var compactionInterval = afterCompactions ? values.positiveDurationOrDefault(COMPACTION_INTERVAL) : Duration.ZERO;
     return new CorruptionSettings(values.bool("initial-corrupt-check") || gates.initialCorruptCheck(),
         Optional.of(interval).filter(_ -> values.isGiven(INTERVAL)), compactionInterval, false);
-  }
-
-  private static Duration positiveOr(Duration given, Duration otherwise) {
-    return given.isPositive() ? given : otherwise;
   }
 
   /** A Kubernetes server checks by default. If it can repair itself, it spares the cluster the alarm. */

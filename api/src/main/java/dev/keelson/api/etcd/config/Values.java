@@ -67,6 +67,12 @@ final class Values {
         .orElseThrow(() -> wrong(name, "expected a duration, such as " + flag(name).initial()));
   }
 
+  /** The flag's default replaces a duration that is zero or negative. */
+  Duration positiveDurationOrDefault(String name) throws ConfigException {
+    var value = duration(name);
+    return value.isPositive() ? value : GoDuration.find(flag(name).initial()).orElseThrow();
+  }
+
   /** The value, which must be one of the given words. */
   String choice(String name, List<String> words) throws ConfigException {
     String value = text(name);
