@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.base.Causes;
 import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.server.ListenAddress;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.StopSignal;
@@ -38,7 +39,7 @@ final class Program {
   /** Serves until a signal or a fault ends the process. Does not return. */
   void run() {
     try {
-      Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(this::stop));
+      Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(this::stop));
       start();
     } catch (DirectoryException | IOException refused) {
       fail(Causes.of(refused));
@@ -99,7 +100,7 @@ final class Program {
     StopSignal.received().ifPresent(
         signal -> LOG.atInfo().addKeyValue("signal", signal.text()).log("received signal; shutting down"));
     own(LOG.atInfo()).log("closing etcd server");
-    Thread closing = Thread.ofPlatform().name("close").daemon().start(parts::close);
+    Thread closing = Threads.startPlatform("close", parts::close);
     try {
       if (!closing.join(STOP_MAX)) {
         LOG.info("exiting before all files are closed; acknowledged writes are on disk");

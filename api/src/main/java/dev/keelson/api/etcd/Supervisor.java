@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.lifecycle.NotifySocket;
 import dev.keelson.serving.lifecycle.StopSignal;
 import java.util.Map;
@@ -14,7 +15,7 @@ public record Supervisor(Map<String, String> environment) {
   public void ready() {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
     if (!socket.isEmpty()) {
-      Thread.ofPlatform().daemon().name("notify").start(() -> {
+      Threads.startPlatform("notify", () -> {
         if (!NotifySocket.send(socket, "READY=1")) {
           LOG.warn("failed to notify systemd of readiness through {}", socket);
         }

@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd;
 
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class ThreadPriority {
    * With 100 clients, this raises such a member's put rate by half. Returns at once.
    */
   static void lowerCompiler() {
-    Thread.ofPlatform().daemon().name("priority").start(() -> lower(OPTIMIZING_COMPILER));
+    Threads.startPlatform("priority", () -> lower(OPTIMIZING_COMPILER));
   }
 
   /** Lowers the priority of all threads of that name, relative to the process. Does nothing if that is not possible. */

@@ -89,7 +89,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates and connects a member's parts: store → replica → their listeners → services → HTTP server. */
 final class Wiring {
-  private static final long PUBLISH_PAUSE_MILLIS = 100;
   /** Enough for a usual store. A large one, or a silent peer, must not delay the start. */
   private static final long FIRST_CHECK_WAIT_MILLIS = 2_000;
 
@@ -382,8 +381,7 @@ final class Wiring {
   }
 
   private CompletableFuture<Void> publish(Replica replica) {
-    Executor later = CompletableFuture.delayedExecutor(PUBLISH_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-    return new Publisher(replica, identity, requestTimeout(), later)
+    return new Publisher(replica, identity, requestTimeout())
         .publish(settings.member().name(), settings.cluster().clientUrls());
   }
 }

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.auth;
 
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.call.Readers;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.DefragmentRequest;
@@ -24,9 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +42,7 @@ public final class RemoteGuard {
   private static final int LEASE_CHECKS_BEFORE_LOOKUP = 100;
 
   /** One thread, which exits when idle. Each connection queues at most one task. */
-  private final Executor lookups = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-      Thread.ofPlatform().daemon().name("client-owner").factory());
+  private final Executor lookups = Readers.onDemand("client-owner");
   private final List<Bytes> prefixes;
   private final OwnerQueries.Check clients;
   private final KeyRules keys;

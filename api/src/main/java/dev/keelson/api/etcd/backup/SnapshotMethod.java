@@ -8,6 +8,7 @@ import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.SnapshotRequest;
 import dev.keelson.api.proto.etcd.SnapshotResponse;
 import dev.keelson.base.Sha256;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import io.grpc.Metadata;
@@ -86,7 +87,7 @@ public final class SnapshotMethod {
 
     @Override
     public void onHalfClose() {
-      thread = Thread.ofPlatform().daemon().name("snapshot").start(this::run);
+      thread = Threads.startPlatform("snapshot", this::run);
     }
 
     @Override

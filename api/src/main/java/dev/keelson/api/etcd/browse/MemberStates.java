@@ -5,10 +5,12 @@ import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Collects the report of each member. Works without a leader. */
 record MemberStates(LocalMembers members, MemberReports reports) {
@@ -18,15 +20,16 @@ record MemberStates(LocalMembers members, MemberReports reports) {
   private static final List<String> SHOWN = List.of(
       "leader", "term", "revision", "commitIndex", "appliedIndex", "dbSizeBytes", "dbSizeInUseBytes", "quotaBytes",
       "alarms", "witness");
+  private static final Executor THREADS = Threads.executor("member state");
 
   CompletableFuture<ObjectNode> collect() {
     return members.listLocally().thenApplyAsync(all -> {
       var entries = all.stream()
-          .map(member -> CompletableFuture.supplyAsync(() -> entry(member), Thread::startVirtualThread)).toList();
+          .map(member -> CompletableFuture.supplyAsync(() -> entry(member), THREADS)).toList();
       var document = Documents.object().put("self", Long.toHexString(members.selfId()));
       document.putArray("members").addAll(entries.stream().map(CompletableFuture::join).toList());
       return document;
-    }, Thread::startVirtualThread);
+    }, THREADS);
   }
 
   private ObjectNode entry(LocalMember member) {

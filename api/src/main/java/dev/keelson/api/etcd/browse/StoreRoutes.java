@@ -12,6 +12,7 @@ import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.page.TidyPaths;
 import dev.keelson.api.etcd.watch.WatchService;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.RequestTarget;
@@ -24,6 +25,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * Answers {@code POST /keelson/v1/store/read/...} and {@code .../write/...}. The path alone tells whether a request may
@@ -47,6 +49,7 @@ public final class StoreRoutes {
   /** The path of a key follows; query and body are those of {@code /v2/keys}. */
   private static final Map<String, String> V2_METHODS =
       Map.of("read/v2/get/", "GET", "write/v2/put/", "PUT", "write/v2/delete/", "DELETE");
+  private static final Executor THREADS = Threads.executor("watcher list");
 
   private final Backend backend;
   private final Logins logins;
@@ -108,7 +111,7 @@ public final class StoreRoutes {
     if (!grants.root()) {
       throw EtcdError.PERMISSION_DENIED.exception();
     }
-    return hub.list(WATCHERS_MAX).thenApplyAsync(Documents::watchers, Thread::startVirtualThread);
+    return hub.list(WATCHERS_MAX).thenApplyAsync(Documents::watchers, THREADS);
   }
 
   private void forward(String route, Forwarding forwarding) {

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.base.worker.Threads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -31,9 +32,20 @@ public final class Readers implements Executor, AutoCloseable {
         });
   }
 
+  /** Returns one thread with an unbounded queue. It exits when idle, and so needs no closing. */
+  public static Executor onDemand(String name) {
+    return new ThreadPoolExecutor(
+        0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Threads.platformFactory(name));
+  }
+
   @Override
   public void execute(Runnable task) {
     threads.execute(task);
+  }
+
+  /** Unlike {@link #close}, this drops the waiting tasks and interrupts the running ones. */
+  void cancel() {
+    threads.shutdownNow();
   }
 
   @Override

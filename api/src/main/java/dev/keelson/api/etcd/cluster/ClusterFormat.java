@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.base.Causes;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.model.DataFormat;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * Lets a feature write a new data format only when all members can read it (decision 0026). Any thread; never blocks.
@@ -19,6 +21,7 @@ public final class ClusterFormat {
   public static final int THIRD = DataFormat.THIRD;
   /** This program reads all formats up to this one. */
   public static final int NEWEST = DataFormat.NEWEST;
+  private static final Executor THREADS = Threads.executor("cluster format");
 
   private final Backend backend;
   private final Query query;
@@ -55,7 +58,7 @@ public final class ClusterFormat {
     }
     return inUse() >= format
         ? CompletableFuture.completedFuture(Optional.empty())
-        : backend.reads().confirmed().thenComposeAsync(_ -> raise(format), Thread::startVirtualThread);
+        : backend.reads().confirmed().thenComposeAsync(_ -> raise(format), THREADS);
   }
 
   /** Blocks while it asks the members. */
@@ -68,7 +71,7 @@ public final class ClusterFormat {
           + format + "; run 'keelson-etcdctl downgrade cancel' first"));
     }
     List<Answer> answers = members().stream()
-        .map(member -> CompletableFuture.supplyAsync(() -> ask(member, format), Thread::startVirtualThread)).toList()
+        .map(member -> CompletableFuture.supplyAsync(() -> ask(member, format), THREADS)).toList()
         .stream().map(CompletableFuture::join).toList();
     Optional<String> obstacle = answers.stream().flatMap(answer -> answer.obstacle().stream()).findFirst();
     if (obstacle.isPresent()) {
@@ -77,7 +80,7 @@ public final class ClusterFormat {
     var readers = answers.stream().filter(Answer::confirms).map(Answer::id).toList();
     return backend.proposals().submit(new Command.RaiseFormat(format, readers))
         // The command has no effect if another member has started meanwhile, which is then asked too.
-        .thenComposeAsync(_ -> raise(format), Thread::startVirtualThread);
+        .thenComposeAsync(_ -> raise(format), THREADS);
   }
 
   private List<Member> members() {

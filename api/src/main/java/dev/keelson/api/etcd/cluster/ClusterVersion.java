@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.cluster;
 
 import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.model.DataFormat;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class ClusterVersion {
   private static final Duration ANSWERS_VALID = Duration.ofSeconds(5);
   /** A member that takes longer counts with its last answer. */
   private static final long WAIT_MILLIS = 500;
+  private static final Executor THREADS = Threads.executor("cluster version");
 
   private final Store store;
   private final long memberId;
@@ -67,7 +70,7 @@ public final class ClusterVersion {
     long now = time.monotonicNanos();
     if (round == null || now - roundNanos > ANSWERS_VALID.toNanos()) {
       roundNanos = now;
-      round = CompletableFuture.supplyAsync(this::others, Thread::startVirtualThread).thenCompose(this::askAll)
+      round = CompletableFuture.supplyAsync(this::others, THREADS).thenCompose(this::askAll)
           .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
     return round;
@@ -82,7 +85,7 @@ public final class ClusterVersion {
   private CompletableFuture<Void> askAll(List<Member> members) {
     older.retainAll(members.stream().map(Member::id).toList());
     return CompletableFuture.allOf(members.stream()
-        .map(member -> CompletableFuture.runAsync(() -> ask(member), Thread::startVirtualThread))
+        .map(member -> CompletableFuture.runAsync(() -> ask(member), THREADS))
         .toArray(CompletableFuture<?>[]::new));
   }
 

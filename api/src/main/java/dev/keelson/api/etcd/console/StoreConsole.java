@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.auth.Auth;
 import dev.keelson.api.etcd.browse.StoreRoutes;
 import dev.keelson.api.etcd.browse.Visitor;
 import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.console.ConsoleFiles;
 import dev.keelson.console.RequestCheck;
 import dev.keelson.serving.http.HttpCall;
@@ -34,7 +35,7 @@ public final class StoreConsole implements HttpHandler {
     } else if (call.path().startsWith(StoreRoutes.PREFIX)) {
       fromOwnPage(call, this::route);
     } else if (ConsoleFiles.isConsolePath(call.path())) {
-      Thread.startVirtualThread(() -> files.answer(call));
+      Threads.start("console file", () -> files.answer(call));
     } else {
       Texts.notFound(call);
     }

@@ -4,6 +4,7 @@ import dev.keelson.api.etcd.call.SlowTasks;
 import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.base.Causes;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.store.Store;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
@@ -45,7 +46,8 @@ public record PeerHashes(
       var own = others.isEmpty() ? HashSample.withoutHash(view) : HashSample.of(view, view.revision());
       var timeout = ANSWER_MAX.plusNanos(OWN_TIMES_MAX * (time.monotonicNanos() - begunNanos));
       var poll = new Poll(own, others.size() < voters.size(), others.size());
-      others.forEach(other -> Thread.startVirtualThread(() -> poll.add(other, ask(other, own.revision(), timeout))));
+      others.forEach(other ->
+          Threads.start("peer hash", () -> poll.add(other, ask(other, own.revision(), timeout))));
       return poll;
     }
   }

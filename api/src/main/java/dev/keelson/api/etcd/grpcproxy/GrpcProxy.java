@@ -134,8 +134,8 @@ public final class GrpcProxy implements AutoCloseable {
       new EndpointSync(channels, flags.endpointsAutoSyncInterval, loop).start();
     }
     if (!flags.resolverPrefix.isEmpty()) {
-      Thread registering = Thread.ofPlatform().daemon().name("register").start(registry::keepRegistered);
-      parts.add((AutoCloseable) registering::interrupt);
+      var registering = registry.keepRegistered();
+      parts.add((AutoCloseable) registering::cancel);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.grpcproxy;
 
 import dev.keelson.api.etcd.config.ConfigException;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.log.Logs;
 import java.io.IOException;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class GrpcProxyCommand {
     try {
       Logs.start(ProxyFlags.parse(words).debug ? "debug" : "info", List.of("stderr"), true);
       var proxy = GrpcProxy.start(words);
-      Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(proxy::close));
+      Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(proxy::close));
       var log = LoggerFactory.getLogger(GrpcProxyCommand.class);
       log.atInfo().addKeyValue("address", proxy.address().getHostString() + ":" + proxy.address().getPort())
           .log("started gRPC proxy");

@@ -15,6 +15,10 @@ import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.mvcc.KeyValue;
 import dev.keelson.base.HostName;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Task;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Metadata;
@@ -25,6 +29,7 @@ import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -63,21 +68,29 @@ record ProxyRegistry(Channel members, String prefix, String address, int ttlSeco
     }
   }
 
-  /** Keeps this proxy registered until the thread is interrupted. Its key then expires with the lease. */
-  void keepRegistered() {
-    try {
-      while (true) {
-        try {
-          renew(register());
-          LOG.warn("the lease of the proxy's registration has expired; registering again");
-        } catch (StatusRuntimeException | StatusException failed) {
-          LOG.warn("failed to register the proxy under {}; will retry: {}", prefix,
-              MemberChannels.reason(Status.fromThrowable(failed)));
+  /** Keeps this proxy registered until the worker is cancelled. Its key then expires with the lease. */
+  Worker keepRegistered() {
+    return Workers.SYSTEM.named("register").onPlatformThread().start(new Registration());
+  }
+
+  /** The worker "register" owns the lease. */
+  private final class Registration implements Task {
+    private OptionalLong lease = OptionalLong.empty();
+
+    @Override
+    public Next run() throws InterruptedException {
+      try {
+        if (lease.isEmpty() || renew(lease.getAsLong())) {
+          lease = OptionalLong.of(lease.orElseGet(ProxyRegistry.this::register));
+          return Next.after(Duration.ofSeconds(ttlSeconds).dividedBy(RENEWALS_PER_TTL));
         }
-        Thread.sleep(RETRY_INTERVAL);
+        LOG.warn("the lease of the proxy's registration has expired; registering again");
+      } catch (StatusRuntimeException | StatusException failed) {
+        LOG.warn("failed to register the proxy under {}; will retry: {}", prefix,
+            MemberChannels.reason(Status.fromThrowable(failed)));
       }
-    } catch (InterruptedException _) {
-      // The proxy is shutting down.
+      lease = OptionalLong.empty();
+      return Next.after(RETRY_INTERVAL);
     }
   }
 
@@ -92,19 +105,17 @@ record ProxyRegistry(Channel members, String prefix, String address, int ttlSeco
     return lease;
   }
 
-  /** Returns when the lease has expired. */
-  private void renew(long lease) throws StatusException, InterruptedException {
-    LeaseKeepAliveResponse renewed;
-    do {
-      Thread.sleep(Duration.ofSeconds(ttlSeconds).dividedBy(RENEWALS_PER_TTL));
-      var call = ClientCalls.blockingBidiStreamingCall(members, LeaseGrpc.getLeaseKeepAliveMethod(),
-          CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS));
-      try {
-        renewed = call.write(LeaseKeepAliveRequest.newBuilder().setID(lease).build()) ? call.read() : null;
-      } finally {
-        call.cancel("the renewal is complete", null);
-      }
-    } while (renewed != null && renewed.getTTL() > 0);
+  /** Returns false if the lease has expired. */
+  private boolean renew(long lease) throws StatusException, InterruptedException {
+    var call = ClientCalls.blockingBidiStreamingCall(members, LeaseGrpc.getLeaseKeepAliveMethod(),
+        CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS));
+    try {
+      LeaseKeepAliveResponse renewed =
+          call.write(LeaseKeepAliveRequest.newBuilder().setID(lease).build()) ? call.read() : null;
+      return renewed != null && renewed.getTTL() > 0;
+    } finally {
+      call.cancel("the renewal is complete", null);
+    }
   }
 
   private static String hostName() {

@@ -2,6 +2,7 @@ package dev.keelson.api.etcd.local;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.raft.Replica;
@@ -35,6 +36,7 @@ public final class MemberReports {
   /** Less than the 5 s that etcdctl waits. */
   private static final Duration FORMAT_ANSWER_MAX = Duration.ofSeconds(4);
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Executor THREADS = Threads.executor("member request");
 
   private final Optional<PeerTls> tls;
   private volatile @Nullable Source source;
@@ -71,7 +73,7 @@ public final class MemberReports {
       for (var handler : handlers.entrySet()) {
         if (method.equals("POST") && path.startsWith(handler.getKey())) {
           var rest = path.substring(handler.getKey().length());
-          return CompletableFuture.supplyAsync(() -> page(handler.getValue().apply(rest)), Thread::startVirtualThread);
+          return CompletableFuture.supplyAsync(() -> page(handler.getValue().apply(rest)), THREADS);
         }
       }
       return !method.equals("GET") || !path.equals(PAGE) ? others.page(method, path)

@@ -1,6 +1,8 @@
 package dev.keelson.api.etcd.member;
 
 import dev.keelson.base.GoDuration;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.store.Store;
@@ -9,29 +11,22 @@ import dev.keelson.store.command.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Publishes this member's name and client URLs to the cluster, and tries again until that succeeds. */
 public final class Publisher {
   private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
   private final Replica replica;
   private final Identity identity;
   private final Duration timeout;
-  private final Executor later;
 
-  /**
-   * For one member.
-   *
-   * @param later runs a task after a pause: the next try
-   */
-  public Publisher(Replica replica, Identity identity, Duration timeout, Executor later) {
+  public Publisher(Replica replica, Identity identity, Duration timeout) {
     this.replica = replica;
     this.identity = identity;
     this.timeout = timeout;
-    this.later = later;
   }
 
   /** A member publishes its client URLs through the log, so it then has all entries from before its first start. */
@@ -71,7 +66,12 @@ public final class Publisher {
           .addKeyValue("error", String.valueOf(failure.getMessage()))
           .log("failed to publish local member to cluster through raft");
     }
-    return CompletableFuture.runAsync(() -> {}, later)
-        .thenCompose(_ -> publish(announcement.name(), announcement.clientUrls()));
+    var due = new CompletableFuture<Void>();
+    var published = due.thenCompose(_ -> publish(announcement.name(), announcement.clientUrls()));
+    Workers.SYSTEM.named("publish retry").firstAfter(RETRY_PAUSE).start(() -> {
+      due.complete(null);
+      return Next.done();
+    });
+    return published;
   }
 }

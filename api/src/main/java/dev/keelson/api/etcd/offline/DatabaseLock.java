@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.offline;
 
-import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /** The lock of a running etcd on its database: flock(2), which Java's own file locks do not use. */
 final class DatabaseLock implements AutoCloseable {
@@ -31,17 +30,14 @@ final class DatabaseLock implements AutoCloseable {
    * @param timeout zero waits indefinitely
    */
   static DatabaseLock take(Path file, Duration timeout) throws IOException {
-    var time = SystemTime.CLOCK;
-    long start = time.monotonicNanos();
-    while (true) {
-      var lock = tryTake(file); // opened anew each time, because the holder may replace the file
-      if (lock.isPresent()) {
-        return lock.get();
-      }
-      if (!timeout.isZero() && time.monotonicNanos() - start >= timeout.toNanos()) {
-        throw new IOException(file + " is in use by a running etcd; stop it first");
-      }
-      LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+    var wait = (timeout.isZero() ? Wait.forever() : Wait.atMost(timeout)).every(RETRY_INTERVAL);
+    try {
+      // Each attempt opens the file anew, because the holder may replace it.
+      return wait.<DatabaseLock, IOException>untilPresent(() -> tryTake(file))
+          .orElseThrow(() -> new IOException(file + " is in use by a running etcd; stop it first"));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting to lock " + file, stopped);
     }
   }
 

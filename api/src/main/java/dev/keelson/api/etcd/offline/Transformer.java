@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.offline;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.keelson.api.etcd.backup.KeyDatabase;
 import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyValue;
 import dev.keelson.store.v2.TreeNode;
@@ -38,7 +39,7 @@ record Transformer(String program) {
       }
       return true;
     });
-    Thread.ofPlatform().name("transformer-input").daemon().start(feeding);
+    Threads.startPlatform("transformer-input", feeding);
     try (InputStream out = process.getInputStream()) {
       for (byte[] head = out.readNBytes(Long.BYTES); head.length > 0; head = out.readNBytes(Long.BYTES)) {
         database.add(read(head, out));

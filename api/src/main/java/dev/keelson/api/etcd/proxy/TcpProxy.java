@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.proxy;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.accept.Acceptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -43,7 +44,7 @@ final class TcpProxy implements AutoCloseable {
 
   private void connectBackend(Socket client) {
     members.connect().ifPresent(member -> {
-      Thread answers = Thread.ofVirtual().name("gateway-answers").start(() -> pass(member, client));
+      Thread answers = Threads.start("gateway-answers", () -> pass(member, client));
       pass(client, member);
       try {
         answers.join();

@@ -1,13 +1,14 @@
 package dev.keelson.api.etcd.recipe;
 
 import dev.keelson.api.etcd.answer.Errors;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.grpc.InProcessCalls;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class BlockingMethods {
     private final ServerCall<Q, A> call;
     private final Client client;
     private final Work<Q, A> work;
+    private final Semaphore ready = new Semaphore(0);
     private @Nullable Thread thread;
 
     Listener(ServerCall<Q, A> call, Client client, Work<Q, A> work) {
@@ -48,16 +50,13 @@ final class BlockingMethods {
 
     @Override
     public void onMessage(Q request) {
-      thread = Thread.ofVirtual().name(String.valueOf(call.getMethodDescriptor().getBareMethodName()))
-          .start(() -> run(request));
+      thread = Threads.start(String.valueOf(call.getMethodDescriptor().getBareMethodName()), () -> run(request));
     }
 
     /** The client can receive more. */
     @Override
     public void onReady() {
-      if (thread != null) {
-        LockSupport.unpark(thread);
-      }
+      ready.release();
     }
 
     @Override
@@ -78,8 +77,13 @@ final class BlockingMethods {
     /** Blocks until the client of a stream has read enough or has disconnected. */
     private void send(A answer) {
       boolean streams = !call.getMethodDescriptor().getType().serverSendsOneMessage();
-      while (streams && !call.isReady() && !Thread.currentThread().isInterrupted()) {
-        LockSupport.park(this);
+      var _ = ready.drainPermits();
+      try {
+        while (streams && !call.isReady()) {
+          ready.acquire();
+        }
+      } catch (InterruptedException cancelled) {
+        Thread.currentThread().interrupt();
       }
       call.sendMessage(answer);
     }
