@@ -80,8 +80,15 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
 
   /** Agrees on TLS over a connected socket, and on one of {@code protocols} where any are named (ALPN). */
   public Socket over(Socket plain, String host, int port, String... protocols) throws IOException {
+    return over(Optional.empty(), plain, host, port, protocols);
+  }
+
+  /** Uses the result of {@link #preload}, if it is present, instead of reading the files again. */
+  public Socket over(Optional<SSLContext> preloaded, Socket plain, String host, int port, String... protocols)
+      throws IOException {
     try {
-      var socket = (SSLSocket) context().getSocketFactory().createSocket(
+      var context = preloaded.isPresent() ? preloaded.get() : context();
+      var socket = (SSLSocket) context.getSocketFactory().createSocket(
           plain, serverName.isEmpty() ? host : serverName, port, true);
       var parameters = socket.getSSLParameters();
       parameters.setApplicationProtocols(protocols);
@@ -97,13 +104,15 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
   }
 
   /** Loads most of Java's TLS, which takes long enough to use up a short timeout. */
-  public void preload() {
+  public Optional<SSLContext> preload() {
     try {
-      var engine = context().createSSLEngine();
+      var context = context();
+      var engine = context.createSSLEngine();
       engine.setUseClientMode(true);
       var _ = engine.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
+      return Optional.of(context);
     } catch (GeneralSecurityException | IOException _) {
-      // The connection fails likewise, and reports it.
+      return Optional.empty(); // The connection fails likewise, and reports it.
     }
   }
 

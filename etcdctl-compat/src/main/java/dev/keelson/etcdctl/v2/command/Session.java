@@ -112,12 +112,12 @@ public final class Session {
   }
 
   private Cluster cluster() throws IOException, InterruptedException {
-    var tls = tlsFiles();
-    var cluster = new Cluster(new HttpCaller(tls), random, login(), curl -> debug("cURL Command: " + curl));
+    var caller = new HttpCaller(tlsFiles());
+    var cluster = new Cluster(caller, random, login(), curl -> debug("cURL Command: " + curl));
     try {
       cluster.use(endpoints());
       if (cluster.isSecure()) {
-        tls.preload();
+        caller.preloadTls();
       }
       return cluster;
     } catch (ClientException malformed) {

@@ -12,6 +12,9 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +25,16 @@ public final class HttpCaller {
   private static final int REDIRECTS_MAX = 10;
 
   private final TlsFiles tls;
+  /** Only the first connection uses it, so that a long watch reads renewed certificates when it reconnects. */
+  private final AtomicReference<Optional<SSLContext>> preloaded = new AtomicReference<>(Optional.empty());
 
   public HttpCaller(TlsFiles tls) {
     this.tls = tls;
+  }
+
+  /** Prepares TLS before the timeout of the first request begins. */
+  public void preloadTls() {
+    preloaded.set(tls.preload());
   }
 
   public HttpAnswer call(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws HttpException {
@@ -81,7 +91,8 @@ public final class HttpCaller {
     try {
       socket = connect(endpoint, head);
       socket.setSoTimeout(millis(head)); // for the handshake
-      return endpoint.isSecure() ? tls.over(socket, endpoint.host(), endpoint.port()) : socket;
+      return endpoint.isSecure()
+          ? tls.over(preloaded.getAndSet(Optional.empty()), socket, endpoint.host(), endpoint.port()) : socket;
     } catch (SocketTimeoutException late) {
       close(socket);
       throw outOfTime(endpoint, timeout);
