@@ -107,17 +107,8 @@ public final class ReplicaController implements Controller {
   /** The pod's controller, or without one those that may adopt it. */
   private Stream<ObjectKey> ownersOf(Pod pod) {
     orphans.noted(pod);
-    var namespace = pod.namespace();
-    if (pod.controller().isEmpty()) {
-      var labels = pod.metadata().labels();
-      return owners.inNamespace(namespace).stream()
-          .filter(owner -> kind.selector(owner).matches(labels))
-          .map(ObjectKey::of);
-    }
-    var owner = OwnerReferences.controllerName(pod, owners.type())
-        .map(name -> new ObjectKey(namespace, name));
-    owner.ifPresent(key -> expectations.seen(key, pod));
-    return owner.stream();
+    OwnerReferences.controllerKey(pod, owners.type()).ifPresent(key -> expectations.seen(key, pod));
+    return OwnerReferences.controllerOrAdopters(pod, owners, kind::selector);
   }
 
   @Override
